@@ -44,7 +44,7 @@ down: ## stop the platform; no process is left behind
 status: ## show every process, its port and its health, what has ended by itself and what waits
 	@$(REQUIRE_SETUP) && $(LOCAL) status
 
-demo: setup ## play a story over the four channels, a joint case, a cross-region one, a bad rating and sign-ins with other logins, and print them
+demo: setup ## play a story over the four channels, a joint case, a cross-region one, a bad rating and sign-ins with external logins, and print them
 	@$(LOCAL) demo
 
 test: setup-tests ## run the quick tests, which need no database, or what ARGS tells pytest (ARGS=tests/integration: those with one; ARGS=tests: every one, as CI does)

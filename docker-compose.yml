@@ -242,7 +242,7 @@ services:
     environment:
       <<: [*environment, *way-out, *cookie-keys, *sending, *identity-database]
     volumes: *own-files
-    # outside: the addresses of clients, and logins of others
+    # outside: the addresses of clients, and external logins
     networks: [inside, outside]
 
   registries-cases:

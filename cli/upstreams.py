@@ -22,7 +22,7 @@ from services.identity.upstreams.kinds.known import KINDS
 
 @click.group()
 def upstream() -> None:
-    """Logins of others with which people sign in here, such as the province's."""
+    """External logins with which people sign in here, such as the province's."""
 
 
 upstream.add_command(staff)

@@ -20,9 +20,9 @@ PASSKEY_COPIED = "passkey-copied"
 CHAT_ADDED = "chat-added"
 """The notice that a chat was connected, for example in WeChat. The owner's messages are sent there, too."""
 UPSTREAM_ADDED, UPSTREAM_REMOVED = "upstream-added", "upstream-removed"
-"""The notices that the owner can sign in with a login of others from now on, or no longer."""
+"""The notices that the owner can sign in with an external login from now on, or no longer."""
 UPSTREAM_REFUSED = "upstream-refused"
-"""The notice that nobody was signed in, because a login of others suddenly named another ID number. Nothing in the
+"""The notice that nobody was signed in, because an external login suddenly named another ID number. Nothing in the
 account has changed."""
 RECOVERY_RENEWED = "recovery-renewed"
 """The notice that there are new recovery codes, and that the old ones are no longer valid."""

@@ -55,7 +55,7 @@ IN_SIGN_INS = (
     "/register",
     "/recover",
     "/account/assurance",
-    # whoever comes with a login of others for the first time may add a phone, or connect their account
+    # whoever comes with an external login for the first time may add a phone, or connect their account
     "/account/security/address",
     "/account/security/upstream",
     "/signed-out",

@@ -50,7 +50,7 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
     upstreams_url: ServiceAddress = Field(
         default="http://logout-identity:8001",
         description=(
-            "the address at which the gateway asks `logout-identity` about [logins of others](upstreams.md). The "
+            "the address at which the gateway asks `logout-identity` about [external logins](upstreams.md). The "
             "default fits Compose and Kubernetes"
         ),
     )

@@ -1,4 +1,4 @@
-"""Runs a login of others, `oidc-provider` from npm, with which people sign in here."""
+"""Runs an external login, `oidc-provider` from npm, with which people sign in here."""
 
 from __future__ import annotations
 

@@ -172,7 +172,7 @@ async def close_account(page: ThisPage) -> Response:
     if text_in(posted, "sure") != "yes":
         return await _closing(page, page.say("close.not-sure"))
     password = str(posted.get("password", ""))[:_MAX_PASSWORD]
-    # who signs in with a login of others may have no password, and has just signed in instead
+    # who signs in with an external login may have no password, and has just signed in instead
     session = page.cookies.read(page.request, SESSION)
     try:
         await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))

@@ -31,7 +31,7 @@ AUTHORIZATION = "/oauth/authorize?"
 Next = Annotated[str | None, Query(max_length=len(AUTHORIZATION) + MAX_ADDRESS)]
 
 Told = Annotated[str | None, Query(pattern=r"^[a-z0-9-]{1,40}$")]
-"""What has happened at an upstream, a login of others, and its name."""
+"""What has happened at an upstream, an external login, and its name."""
 
 Level = Annotated[int | None, Query(ge=1, le=3)]
 

@@ -7,10 +7,10 @@ import os
 import re
 import shlex
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from contracts import topology
+from contracts import broker_accounts, topology
 from contracts.topology import Process, processes
 from onehall.local import broker, database, sms_provider, watching
 from onehall.local.environment import (
@@ -83,6 +83,13 @@ def stage_of(process: Process) -> int:
     if process.name in topology.SERVICES:
         return SERVICES
     return GATEWAY if process.module == "gateway" else RELAYS
+
+
+def before_broker(programs: Sequence[Program]) -> list[Program]:
+    """Return the programs that may start before the broker answers: the services and the gateway, and then the
+    processes that need no broker. Relays load quickly, and would only log that there is none yet."""
+    alone = {process.name for process in processes()} - broker_accounts.NAMES
+    return [each for each in programs if each.stage > RELAYS] + [each for each in programs if each.process in alone]
 
 
 WITHOUT_DNS = {"EVENTLET_NO_GREENDNS": "yes"}

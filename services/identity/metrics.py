@@ -42,7 +42,7 @@ logout_notice_oldest_seconds = Gauge(
     "Age of the oldest logout notice that a client has not accepted yet",
 )
 upstream_sign_ins = Counter(
-    "onehall_upstream_sign_ins", "Sign-ins with a login of others, by upstream and outcome", ["upstream", "outcome"]
+    "onehall_upstream_sign_ins", "Sign-ins with an external login, by upstream and outcome", ["upstream", "outcome"]
 )
 office_reads = Counter(
     "onehall_office_reads",

@@ -28,7 +28,7 @@ def test_a_process_is_healthy_and_shows_its_metrics(platform, name):
 
 
 WITH_AN_UPSTREAM = {"onehall_upstream_sign_ins_total", "onehall_office_reads_total"}
-"""Metrics that only exist if the platform has an upstream, a login of others."""
+"""Metrics that only exist if the platform has an upstream, an external login."""
 KNOWN_WHEN_CALLED = {"onehall_http_requests_total", "onehall_rpc_seconds_count"}
 """Metrics that do not exist before the first call, because their labels name routes and methods.
 

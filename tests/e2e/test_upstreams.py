@@ -1,4 +1,4 @@
-"""People sign in with a login of others, from the button to the page that they wanted, and out again."""
+"""People sign in with an external login, from the button to the page that they wanted, and out again."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ LABELS = ("--label", "zh-Hans=省网", "--label", "zh-Hant=省網", "--label", "
 
 
 class City:
-    """The platform, with a login of others that an operator has added."""
+    """The platform, with an external login that an operator has added."""
 
     def __init__(self, base: str, onehall: Any, folder: Path) -> None:
         self.base, self.onehall, self._folder = base, onehall, folder
@@ -155,7 +155,7 @@ def test_a_programs_sign_out_leads_by_the_upstream_and_back(city, browser, oneha
         assert location == f"{out}?state=s-1"
 
 
-@pytest.mark.attack("login CSRF by the answer of a login of others")
+@pytest.mark.attack("login CSRF by the answer of an external login")
 @pytest.mark.slow
 def test_a_code_for_another_browser_is_not_used_and_one_that_is_loaded_again_does_no_harm(city, browser):
     person = new_person()

@@ -1,4 +1,4 @@
-"""An operator closes or removes a login of others. What follows for people who are there at this moment, and for those
+"""An operator closes or removes an external login. What follows for people who are there at this moment, and for those
 who have no other way in?"""
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Somebody comes back from a login of others. Whose account do they have, also if they press twice at once?"""
+"""Somebody comes back from an external login. Whose account do they have, also if they press twice at once?"""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ NAME = "王小明"
 
 @dataclass
 class Upstream:
-    """A login of others, and people who come back from it to the browser of `driver`."""
+    """An external login, and people who come back from it to the browser of `driver`."""
 
     driver: Driver
     name: str
@@ -339,7 +339,7 @@ def test_who_agreed_to_sign_in_does_not_get_a_new_account(upstream):
     assert upstream.why(upstream.go_on(arrival)["arrival"]) == "new"
 
 
-@pytest.mark.attack("login CSRF by the answer of a login of others")
+@pytest.mark.attack("login CSRF by the answer of an external login")
 def test_a_browser_that_did_not_ask_is_told_as_whom_it_would_be_signed_in(upstream):
     person = upstream.person()
     upstream.sign_in(person)

@@ -1,4 +1,4 @@
-"""The process `logout-identity` asks others for the gateway: logins of others, and the population register. Neither may
+"""The process `logout-identity` asks others for the gateway: external logins, and the population register. Neither may
 hold up a sign-in."""
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ KEY = ECKey.generate_key("P-256", {"kid": "one"})
 
 
 class Login:
-    """A login of others on this machine, an OpenID provider. `answers` are what it says at a path in place of the right
+    """An external login on this machine, an OpenID provider. `answers` are what it says at a path in place of the right
     answer, and `hangs` lets every token wait."""
 
     def __init__(self) -> None:

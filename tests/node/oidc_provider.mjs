@@ -1,4 +1,4 @@
-// A login of others: `oidc-provider`, in which the person is signed in already, or is at once.
+// An external login: `oidc-provider`, in which the person is signed in already, or is at once.
 //
 // The test says who that is, with which algorithm and keys tokens are signed, and how wrong the clock is.
 

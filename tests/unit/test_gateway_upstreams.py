@@ -1,4 +1,4 @@
-"""The pages with which people sign in with a login of others, and out again. The process that asks it is a stand-in."""
+"""The pages with which people sign in with an external login, and out again. The process that asks it is a stand-in."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
 # Two of them: both send, each notice is taken by one. To Kubernetes it is one more relay. It has no account at the broker.
-# The gateway asks it about logins of others.
+# The gateway asks it about external logins.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -221,7 +221,7 @@ spec:
         - port: 5671
         - port: 5672
 ---
-# the gateway asks about logins of others, whether the broker is there or not
+# the gateway asks about external logins, whether the broker is there or not
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -323,7 +323,7 @@ spec:
         # an SMSC
         - port: 2775
 ---
-# to the registers of persons and of evidence, and to logins of others; an overlay narrows it to their addresses
+# to the registers of persons and of evidence, and to external logins; an overlay narrows it to their addresses
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -34,6 +34,6 @@ patches:
   # the bucket again, and the seal service
   - target: { kind: NetworkPolicy, name: seals }
     patch: '- { op: add, path: /spec/egress/1/to, value: [{ ipBlock: { cidr: 10.20.4.0/24 } }] }'
-  # registers, and logins of others
+  # registers, and external logins
   - target: { kind: NetworkPolicy, name: registry }
     patch: '- { op: add, path: /spec/egress/0/to, value: [{ ipBlock: { cidr: 10.20.5.0/24 } }] }'

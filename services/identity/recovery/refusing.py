@@ -143,7 +143,7 @@ def _refuse(tx: Transaction, notice: Any) -> dict[str, Any]:
     displaced = [row for row in lost if row is not None and not store.has_address(session, row)]
     commands.note_change(tx, subject, security.REFUSED, displaced=displaced)
     _end_given(tx, subject, now - commands.LIFETIME)
-    # whoever has the login of others could get in again without the password
+    # whoever has the external login could get in again without the password
     upstream_store.remove_links(session, subject)
     # no password fits this hash. The owner sets a new one by recovering the account
     recovery_store.set_password(session, subject, passwords.NOBODY)

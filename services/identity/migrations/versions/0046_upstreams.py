@@ -1,4 +1,4 @@
-"""Let people sign in with a login of others (an upstream).
+"""Let people sign in with an external login (an upstream).
 
 Whoever is signed in there has not proved just now who they are. So a session, and a sign-in that still needs a second
 factor, say when that was.
