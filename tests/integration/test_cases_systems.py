@@ -234,6 +234,34 @@ def test_a_case_that_another_process_still_gives_to_the_system_comes_back(office
     assert office.has(number) is None
 
 
+def test_a_case_that_is_just_being_filed_when_all_are_taken_back_comes_back(office):
+    office.call()
+    office.choose(office.system)
+    form = dict(CATALOGUE.get(ITEM).description["example"])
+    filing = commands.prepare_filing(CATALOGUE, office.citizen, Application(ITEM, form))
+    with office.by(office.citizen, catalogue=office.catalogue()) as unfinished:
+        number = commands.submit_case(unfinished, filing)["number"]
+        with office.by(OFFICER, NOW + timedelta(milliseconds=5)) as tx:
+            assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
+    assert office.has(number) == office.system.subject
+    go_on(office)
+    assert office.has(number) is None
+
+
+def test_a_case_that_an_officer_gives_to_the_system_again_stays_there(office):
+    office.call()
+    office.choose(office.system)
+    older = office.file()
+    with office.by(OFFICER) as tx:
+        systems.take_back_cases(tx, office.system.subject)
+    newer = office.file(at=NOW + timedelta(seconds=5))
+    for number in (older, newer):
+        with office.by(OFFICER, NOW + timedelta(seconds=10)) as tx:
+            commands.act_on_case(tx, number, "assign", versions="*", details={"to": office.system.subject})
+    go_on(office)
+    assert [office.has(older), office.has(newer)] == [office.system.subject] * 2
+
+
 def test_a_case_that_somebody_works_on_is_taken_back_a_moment_later(office):
     office.call()
     office.choose(office.system)

@@ -109,7 +109,7 @@ def _move(tx: Transaction, key: str, what: dict[str, Any]) -> dict[str, Any]:
     back from it.
 
     A case that somebody has locked is tried again later. Items for which the system is no longer chosen are left out.
-    After taking cases back, this looks once more for those that were filed since then (`is_last`).
+    After taking cases back, this looks once more for those that have reached the system since then (`is_last`).
     """
     system, items, after, is_left = what["system"], what.get("items"), what.get("after", ""), what.get("is_left", False)
     began, is_last = what.get("began"), what.get("is_last", False)

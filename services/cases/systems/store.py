@@ -9,6 +9,7 @@ from sqlalchemy import Row, text
 
 from chassis.areas import in_area
 from chassis.database import Session
+from contracts.events import CaseAssigned, CaseReopened
 from services.cases.work.states import OPEN
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
@@ -36,8 +37,10 @@ _END: Final = text(
 _HELD: Final = text(
     f"SELECT number FROM cases WHERE assignee = :system AND status IN ({_OPEN}) AND {in_area()}"  # noqa: S608
     " AND coalesce(handler, department) = :department AND number > :after"
-    " AND (CAST(:since AS timestamptz) IS NULL OR submitted_at > :since AND NOT EXISTS ("
-    "SELECT FROM system_choices AS chosen WHERE chosen.item = cases.item AND chosen.system = :system))"
+    " AND (CAST(:since AS timestamptz) IS NULL OR NOT EXISTS ("
+    "SELECT FROM system_choices AS chosen WHERE chosen.item = cases.item AND chosen.system = :system)"
+    " AND NOT EXISTS (SELECT FROM case_history AS entry WHERE entry.number = cases.number AND entry.at >= :since"
+    f" AND entry.event IN ('{CaseAssigned.type}', '{CaseReopened.type}')))"
     " ORDER BY number LIMIT :most"
 )
 _FREE: Final = text(
@@ -78,7 +81,8 @@ def list_held(
     session: Session, who: Mapping[str, Any], system: str, after: str, most: int, since: str | None = None
 ) -> list[str]:
     """List the open cases that the system has, in the order of their numbers. With a time (`since`), only those that
-    were filed later, and for which nobody has chosen the system again."""
+    nobody has given to it on purpose since then: by choosing it again for the item, or by assigning or reopening the
+    case. The time of the filing says nothing, because a filing that began earlier may have been saved later."""
     values = {"system": system, "after": after, "most": most, "since": since}
     return list(session.execute(_HELD, {**who, **values}).scalars())
 
