@@ -1,6 +1,7 @@
 """A department's own system hands in files for the documents that the department has, and sends them again if it gets
 no answer. The gateway has a real store, and uses the real commands of `cases`."""
 
+import base64
 import uuid
 
 import pytest
@@ -10,7 +11,7 @@ from services.cases import commands as case_commands
 from services.cases.attachments import commands
 from services.cases.handling import staff
 from services.cases.officials.commands import hand_in_for_official
-from tests.integration.test_cases_attachments import CATALOGUE, OFFICER, Hall
+from tests.integration.test_cases_attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
 from tests.unit.files import PDF
 from tests.unit.gateway_fakes import bearer
 
@@ -148,3 +149,23 @@ def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
     monkeypatch.setattr(Office, "_begin_attachment", take_back, raising=False)
     assert office.hand_in().status_code == 403
     assert office.names() == []
+
+
+@pytest.mark.parametrize("is_taken_back", [True, False])
+def test_a_system_resumes_an_upload_only_while_it_has_the_case(office, is_taken_back):
+    token = bearer(sub=office.system, client_id=office.system, scope=WORK_SCOPE, department=OFFICER.department)
+    about = {"case": office.number, "document": OURS, "filename": "report.pdf"}
+    said = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
+    begun = office.door.post(
+        "/api/v1/uploads", headers=token | TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": said}
+    )
+    address = begun.headers["location"]
+    if is_taken_back:
+        office.do("act", OFFICER, "release")
+    headers = token | TUS | {name.replace("_", "-"): value for name, value in BYTES.items()} | {"Upload-Offset": "0"}
+    answer = office.door.request("PATCH", address, content=PDF, headers=headers)
+    office.work()
+    [asked] = [each for each in office.listed({"number": office.number})["asked"] if each["code"] == OURS]
+    has_file = any(each["status"] != "uploading" for each in asked["files"])
+    seen = (answer.status_code, has_file, address.rpartition("/")[2] in office.objects)
+    assert seen == ((403, False, False) if is_taken_back else (204, True, True))

@@ -101,6 +101,16 @@ def _of_system(tx: Transaction, case: Case) -> Place:
     return replace(place, system=tx.actor.client)
 
 
+def require_still_assigned(tx: Transaction, attachment: Attachment) -> None:
+    """Raise `NotPermitted` if a department's own system sends this file, and no longer has its case. Officers may have
+    taken the case back while the file was on its way. From now on they wait for this transaction."""
+    if attachment.added_by is None:
+        return
+    case = case_store.lock_case(tx.session, attachment.number or "")
+    if case is None or case.assignee != tx.actor.assignee:
+        raise NotPermitted("attach", ASSIGNMENT)
+
+
 def for_answer(tx: Transaction, place: Place, document: str) -> Place:
     """Return the place of a file for the whole joint case. If staff have asked for this document in one of its parts,
     the file belongs to the answer for this part."""

@@ -29,7 +29,14 @@ from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, most_sent
 from services.cases import draft_access, forms
 from services.cases import store as case_store
 from services.cases.attachments import domain, merging, store
-from services.cases.attachments.access import Place, for_answer, require, require_mine, require_place
+from services.cases.attachments.access import (
+    Place,
+    for_answer,
+    require,
+    require_mine,
+    require_place,
+    require_still_assigned,
+)
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import attachment_view, to_check_view
 from services.cases.joint_parts import store as joint_store
@@ -155,6 +162,7 @@ def receive_part(
     length before. `outcome` is the result of the check, if the file was checked already.
     """
     attachment = require_mine(tx, require(tx, attachment_id, for_update=True))
+    require_still_assigned(tx, attachment)
     if attachment.status != domain.UPLOADING or attachment.received != offset:
         raise UploadMoved(attachment.received)
     received = offset + length
