@@ -6,7 +6,6 @@ from __future__ import annotations
 import asyncio
 import secrets
 import threading
-import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -38,6 +37,7 @@ from services.identity.upstreams.kinds.known import KINDS
 from tests.command_line import call_command
 from tests.integration.identity_driver import BASE, COOKIE_KEY, Driver
 from tests.integration.test_identity_upstreams import LABEL, Upstream, changes_of
+from tests.statements import counting
 
 OFFICER = Post(("officer",), "civil-affairs")
 RULES = Rules((("2", OFFICER), ("1", Post(("clerk",), None, "civic-centre"))))
@@ -49,8 +49,10 @@ class Office(Upstream):
 
     server: wecom.Wecom = field(default_factory=lambda: wecom.Wecom({}))
     fault: Answered | None = None
+    requests: int = 0
 
     def answer_http(self, asked: Asked) -> Answered:
+        self.requests += 1
         return self.fault if self.fault and asked.path.endswith("list_id") else self.server.answer(asked)
 
     def calls(self) -> Any:
@@ -421,9 +423,12 @@ def test_of_five_thousand_staff_fifty_leave(office):
     office.server.people |= {f"{office.name}{number}": Colleague("王芳", (2,)) for number in range(1, 4951)}
     for _, their_id, _ in leaving:
         del office.server.people[their_id]
-    began = time.monotonic()
-    assert office.read() == "read"
-    assert time.monotonic() - began < 30
+    office.requests = 0
+    with counting(d.database) as statements:
+        assert office.read() == "read"
+    # those who stay cost neither a statement nor a request
+    assert len(leaving) <= len(statements) <= 30 * len(leaving)
+    assert office.requests <= 5
     assert not any(office.is_open(session) for _, _, session in leaving)
     assert {office.post(account) for account, _, _ in leaving} == {Post()}
     with d.database.transaction() as session:

@@ -1,14 +1,16 @@
 """The relay sends from the history exactly the events that the broker would have sent to the queue, and is quick
 enough."""
 
-import time
+import select
 from collections.abc import Sequence
 from contextlib import closing
 from datetime import UTC, datetime
+from types import SimpleNamespace
 
 import pytest
 
 from chassis import replays
+from chassis.relay import replay_store
 from chassis.relay.former_filters import FormerFilters
 from chassis.relay.replay_store import SPAN, ReplayStore, heard_by
 from contracts import topology
@@ -88,11 +90,17 @@ def test_a_services_queue_has_one_filter_and_its_database_is_not_asked():
         assert judge.patterns == queue.patterns
 
 
-def test_who_wakes_the_relay_while_it_reads_is_heard(servers, cases_database):
+def test_who_wakes_the_relay_while_it_reads_is_heard(servers, cases_database, monkeypatch):
+    wait = select.select
+
+    def require_news(*arguments):
+        ready = wait(*arguments)
+        assert any(ready), "it has waited until its time was over"
+        return ready
+
     with closing(ReplayStore(servers.environment["ONEHALL_CASES_DATABASE_URL"], "cases")) as store:
         with cases_database.transaction() as session:
             replays.wake(session)
         store.queues()
-        began = time.monotonic()
+        monkeypatch.setattr(replay_store, "select", SimpleNamespace(select=require_news))
         store.wait(30)
-        assert time.monotonic() - began < 15

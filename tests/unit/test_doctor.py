@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import json
+import queue
 import shutil
 import socket
-import time
+import threading
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -85,10 +86,23 @@ def test_operators_are_told_that_nobody_is_told_of_alerts(monkeypatch):
     assert list(_about_alerts()) == []
 
 
-def test_what_does_not_answer_holds_up_nothing_else():
-    began = time.monotonic()
-    found = at_once.look({"slow": lambda: time.sleep(5), "quick": lambda: "here"}, seconds=0.2)
-    assert time.monotonic() - began < 3
+def test_what_does_not_answer_holds_up_nothing_else(monkeypatch):
+    released, ended, waits = threading.Event(), threading.Event(), []
+
+    class Answers(queue.SimpleQueue):
+        def get(self, timeout):
+            waits.append(timeout)
+            return super().get(timeout=timeout)
+
+    def slow():
+        released.wait(60)
+        ended.set()
+
+    monkeypatch.setattr(at_once.queue, "SimpleQueue", Answers)
+    found = at_once.look({"slow": slow, "quick": lambda: "here"}, seconds=0.2)
+    assert not ended.is_set()
+    released.set()
+    assert round(max(waits), 3) <= 0.2, "it waits no longer than it was told to"
     assert found["quick"] == "here"
     assert isinstance(found["slow"], TimeoutError)
 
