@@ -16,6 +16,7 @@ from socketserver import ThreadingMixIn
 from typing import Any
 from wsgiref.simple_server import WSGIRequestHandler, WSGIServer, make_server
 
+import orjson
 from prometheus_client import make_wsgi_app
 
 from chassis import statusz
@@ -75,8 +76,20 @@ def _tell_status(_: dict[str, Any], start_response: StartResponse) -> Iterable[b
     return respond_json(start_response, "200 OK", statusz.told())
 
 
+def as_json(content: object) -> bytes:
+    """Write the answer to a call as JSON. Raise `TypeError` or `ValueError` if that is not possible.
+
+    orjson is ten times as fast as the standard library. What it refuses, such as a very large number, is left to that.
+    Times and dataclasses are refused by both: each answer says itself how it writes them.
+    """
+    try:
+        return orjson.dumps(content, option=orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_PASSTHROUGH_DATACLASS)
+    except TypeError:
+        return json.dumps(content).encode()
+
+
 def respond_json(start_response: StartResponse, status: str, content: object) -> Iterable[bytes]:
-    body = json.dumps(content).encode()
+    body = as_json(content)
     start_response(status, [("Content-Type", "application/json"), ("Content-Length", str(len(body)))])
     return [body]
 

@@ -28,6 +28,7 @@ from chassis import failpoints
 from chassis.channel import GONE, ResilientConsumer
 from chassis.direct_calls import PATH, reply_to_caller, serve_calls
 from chassis.extensions import HttpServer
+from chassis.http import as_json
 from contracts.broker_accounts import MESSAGE_BYTES, RPC_EXCHANGE
 from contracts.calls import is_repeatable
 from contracts.errors import ServiceError, ServiceUnavailable
@@ -136,7 +137,10 @@ class RpcConsumer(nameko_rpc.RpcConsumer):
         failpoints.reach(f"rpc.done.{message.delivery_info['routing_key']}")
         properties = message.properties
         reply = AmqpMessage(
-            _dump(result, exc_info), content_type="application/json", correlation_id=properties.get("correlation_id")
+            _dump(result, exc_info),
+            content_type="application/json",
+            content_encoding="utf-8",
+            correlation_id=properties.get("correlation_id"),
         )
         try:
             with self._writing:
@@ -147,16 +151,16 @@ class RpcConsumer(nameko_rpc.RpcConsumer):
         return result, exc_info
 
 
-def _dump(result: Any, exc_info: Any) -> str:
+def _dump(result: Any, exc_info: Any) -> bytes:
     try:
-        reply = json.dumps(reply_to_caller(result, exc_info))
+        reply = as_json(reply_to_caller(result, exc_info))
     except (TypeError, ValueError) as error:
         # an exception here would end the process. The call would be delivered again, and end the next process
         log.exception("the result of a call cannot be written as JSON, so the caller gets an error")
-        return json.dumps(reply_to_caller(None, (type(error), error, None)))
+        return as_json(reply_to_caller(None, (type(error), error, None)))
     if len(reply) > MESSAGE_BYTES:
         log.error("the result of a call has %s bytes, too many for the broker, so the caller gets an error", len(reply))
-        return json.dumps(reply_to_caller(None, (ValueError, ValueError(), None)))
+        return as_json(reply_to_caller(None, (ValueError, ValueError(), None)))
     return reply
 
 

@@ -1,8 +1,12 @@
 """The small HTTP server of each process."""
 
+import json
 import socket
+from dataclasses import make_dataclass
+from datetime import date
 
 import httpx2
+import pytest
 
 from chassis import http
 
@@ -16,3 +20,16 @@ def test_it_answers_until_it_ends_and_leaves_its_port():
         server.end()
     with socket.create_server(("127.0.0.1", server.server_port)):
         pass
+
+
+@pytest.mark.parametrize(
+    "content", [{"名": ("陈", 1.5, None, True)}, 10**30, {1: "one"}, "half a pair: \ud800"], ids=ascii
+)
+def test_an_answer_reads_as_if_the_standard_library_had_written_it(content):
+    assert json.loads(http.as_json(content)) == json.loads(json.dumps(content))
+
+
+@pytest.mark.parametrize("content", [date(2026, 1, 1), make_dataclass("Row", ["secret"])("x"), {"set"}, b"bytes"])
+def test_an_answer_has_only_what_json_has(content):
+    with pytest.raises(TypeError):
+        http.as_json({"result": content})
