@@ -6,6 +6,9 @@ queue of this process. `mandatory`, together with publisher confirms, reports an
 Calls use classic queues. A quorum queue would write each call to the disks of several nodes, although a call is useless
 as soon as its caller has stopped waiting. The disadvantage is that a classic queue is lost with its node, and must then
 be created again on another one.
+
+Calls and answers go through aiormq, on which aio-pika is built. aio-pika would copy each message into an object of its
+own, and start one more task for each answer.
 """
 
 from __future__ import annotations
@@ -15,10 +18,11 @@ import json
 import logging
 import uuid
 from contextlib import suppress
-from typing import Any
+from typing import Any, cast
 
 import aio_pika
-from aio_pika.abc import AbstractChannel, AbstractConnection, AbstractExchange, AbstractIncomingMessage
+from aio_pika.abc import AbstractChannel, AbstractConnection
+from aiormq import Channel, spec
 from aiormq.abc import DeliveredMessage
 
 from chassis import outside
@@ -58,7 +62,7 @@ class Broker:
         self._uri = uri
         self._seconds = seconds
         self._reply_to = ""
-        self._exchange: AbstractExchange | None = None
+        self._channel: Channel | None = None
         self._trials: Trials | None = None
         self._publishing: set[asyncio.Timeout] = set()
         self._connection: AbstractConnection | None = None
@@ -68,7 +72,7 @@ class Broker:
     @property
     def is_connected(self) -> bool:
         """Whether calls can go over the broker. They cannot while an alarm blocks messages."""
-        return self._exchange is not None
+        return self._channel is not None
 
     async def accepts_messages(self) -> bool:
         """Whether the broker accepts messages now. Ask this before a call that cannot be repeated: if it were stuck at
@@ -91,9 +95,9 @@ class Broker:
         while True:
             try:
                 async with asyncio.timeout(BEGIN_SECONDS):
-                    exchange, self._trials = await self._connect()
+                    channel, self._trials = await self._connect()
                 await self._wait_for_acceptance(self._trials)
-                self._exchange = exchange
+                self._channel = channel
                 outside.works(outside.BROKER)
                 pause = FIRST_PAUSE
                 await self._watch(self._trials)
@@ -170,14 +174,22 @@ class Broker:
             _forget(answer)
 
     async def _publish(self, call: Call) -> None:
-        exchange, trials, message = self._exchange, self._trials, self._message(call)
-        if exchange is None or trials is None:
+        channel, trials, body, properties = self._channel, self._trials, call.to_json(), self._properties(call)
+        if channel is None or trials is None:
             raise ConnectionLost
         try:
             async with asyncio.timeout(CONFIRM_SECONDS) as limit:
                 self._publishing.add(limit)
                 try:
-                    confirmation = await exchange.publish(message, routing_key=call.name, mandatory=True)
+                    # `wait` is for the socket's buffer. The confirmation, which comes later, says more
+                    confirmation = await channel.basic_publish(
+                        body,
+                        exchange=RPC_EXCHANGE,
+                        routing_key=call.name,
+                        properties=properties,
+                        mandatory=True,
+                        wait=False,
+                    )
                 finally:
                     # here, because `_give_up` cannot end a limit that is over
                     self._publishing.discard(limit)
@@ -201,9 +213,8 @@ class Broker:
         except _FAILURES:
             self._give_up()
 
-    def _message(self, call: Call) -> aio_pika.Message:
-        return aio_pika.Message(
-            call.to_json(),
+    def _properties(self, call: Call) -> spec.Basic.Properties:
+        return spec.Basic.Properties(
             content_type="application/json",
             content_encoding="utf-8",
             delivery_mode=aio_pika.DeliveryMode.NOT_PERSISTENT,
@@ -211,12 +222,12 @@ class Broker:
             message_id=call.id,
             reply_to=self._reply_to,
             # the caller stops waiting then, so a service that comes back later must not carry out this call
-            expiration=self._seconds,
+            expiration=str(round(self._seconds * 1000)),
             headers={f"nameko.{name}": value for name, value in call.context.items() if value is not None}
             | {"nameko.call_id_stack": [f"gateway.{call.method}.{call.id}"]},
         )
 
-    async def _connect(self) -> tuple[AbstractExchange, Trials]:
+    async def _connect(self) -> tuple[Channel, Trials]:
         self._lost.clear()
         self._connection = await aio_pika.connect(self._uri, heartbeat=HEARTBEAT, timeout=CONNECT_SECONDS)
         connection = self._connection
@@ -237,9 +248,10 @@ class Broker:
             f"{REPLY_QUEUE_PREFIX}{own}", exclusive=True, arguments={"x-expires": REPLY_QUEUE_TTL}
         )
         await replies.bind(exchange, self._reply_to)
-        await replies.consume(self._on_reply, no_ack=True)
+        plain = cast("Channel", await channel.get_underlay_channel())
+        await plain.basic_consume(replies.name, self._on_reply, no_ack=True)
         log.info("connected to the broker")
-        return exchange, await Trials.prepare(connection, channel, replies)
+        return plain, await Trials.prepare(connection, channel, replies)
 
     async def _close(self) -> None:
         connection, self._connection = self._connection, None
@@ -251,8 +263,8 @@ class Broker:
         except _FAILURES:
             log.debug("the connection was closed already")
 
-    async def _on_reply(self, message: AbstractIncomingMessage) -> None:
-        answer = self._waiting.get(message.correlation_id or "")
+    async def _on_reply(self, message: DeliveredMessage) -> None:
+        answer = self._waiting.get(message.header.properties.correlation_id or "")
         if answer is None or answer.done():
             return
         try:
@@ -263,7 +275,7 @@ class Broker:
     def _give_up(self) -> None:
         """Treat the connection as lost. All calls that wait for a reply fail at once, and `keep_connected` connects
         again."""
-        self._exchange = None
+        self._channel = None
         self._lost.set()
         for limit in self._publishing:
             if not limit.expired():

@@ -230,14 +230,14 @@ def test_a_broker_that_signs_us_in_and_says_no_more_is_tried_again(monkeypatch: 
 
 
 def test_when_sending_one_call_fails_all_calls_know_at_once_that_the_connection_is_lost() -> None:
-    class Exchange:
-        async def publish(self, *_: Any, **__: Any) -> None:
+    class Channel:
+        async def basic_publish(self, *_: Any, **__: Any) -> None:
             await asyncio.sleep(0)
             raise ConnectionResetError
 
     async def play() -> None:
         broker = Broker("amqp://nobody@127.0.0.1:1//")
-        broker._exchange, broker._trials = Exchange(), object()  # type: ignore[assignment]
+        broker._channel, broker._trials = Channel(), object()  # type: ignore[assignment]
         waiting = broker._waiting["another call"] = asyncio.get_running_loop().create_future()
         with pytest.raises(ConnectionLost):
             await broker.call(Call("cases", "get_case", ("OH-1",), {}))
@@ -255,7 +255,7 @@ def test_a_connection_that_closes_during_a_trial_ends_no_request() -> None:
 
     async def play() -> None:
         broker = Broker("amqp://nobody@127.0.0.1:1//")
-        broker._exchange = Exchange()  # type: ignore[assignment]
+        broker._channel = object()  # type: ignore[assignment]
         broker._trials = Trials(None, Exchange())  # type: ignore[arg-type]
         assert await broker.accepts_messages() is False
 
