@@ -3,7 +3,8 @@ requests that offer another protocol."""
 
 from __future__ import annotations
 
-from typing import Any
+import asyncio
+from typing import Any, cast
 
 import httptools
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
@@ -50,6 +51,38 @@ class _Parser(httptools.HttpRequestParser):
                 self.__init__(self._protocol)  # type: ignore[misc]
 
 
+class _Packet:
+    """Sends the head of an answer together with the beginning of its body.
+
+    uvicorn writes them one after the other. Each answer would be two packets, and would wake its reader twice. If the
+    body is not ready yet, as in a stream of news, the head goes alone in the loop's next turn.
+    """
+
+    def __init__(self, transport: asyncio.Transport, loop: asyncio.AbstractEventLoop) -> None:
+        self._transport = transport
+        self._loop = loop
+        self._head: bytes | None = None
+
+    def write(self, data: bytes) -> None:
+        if self._head is None:
+            self._head = data
+            self._loop.call_soon(self._send)
+        else:
+            self._send(data)
+
+    def _send(self, data: bytes = b"") -> None:
+        head, self._head = self._head or b"", b""
+        if (head or data) and not self._transport.is_closing():
+            self._transport.write(head + data)
+
+    def close(self) -> None:
+        self._send()
+        self._transport.close()
+
+    def is_closing(self) -> bool:
+        return self._transport.is_closing()
+
+
 class BoundedProtocol(HttpToolsProtocol):
     """The protocol of the HTTP server, with a limit for the headers of a request. The library httptools has no limit,
     so a header that never ends would fill the memory."""
@@ -85,6 +118,8 @@ class BoundedProtocol(HttpToolsProtocol):
     def on_headers_complete(self) -> None:
         if not self.is_offered_another:
             super().on_headers_complete()
+            if self.scope["method"] != "HEAD":
+                self.cycle.transport = cast("asyncio.Transport", _Packet(self.transport, self.loop))
 
     def on_message_complete(self) -> None:
         if self.is_offered_another:

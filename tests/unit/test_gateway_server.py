@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import socket
 from itertools import chain, repeat
 from typing import Any
 
@@ -148,6 +149,38 @@ def test_the_server_ends_although_an_answer_has_no_end() -> None:
                 connection.shutdown()
             await reader.read()
             await asyncio.gather(*state.tasks)
+        await end(server, state, writer)
+
+    asyncio.run(play())
+
+
+def test_head_and_body_of_an_answer_are_written_together(monkeypatch: pytest.MonkeyPatch) -> None:
+    written, send = [], socket.socket.send
+    monkeypatch.setattr(socket.socket, "send", lambda self, data: written.append(bytes(data)) or send(self, data))
+    ask(BEGUN + b"Content-Length: 3\r\n\r\nabc")
+    (answer,) = (each for each in written if each.startswith(b"HTTP/1.1 200"))
+    assert answer.endswith(b"\r\n\r\n3")
+
+
+def test_a_head_does_not_wait_for_a_late_body() -> None:
+    async def play() -> None:
+        has_head = asyncio.Event()
+
+        async def answer_late(_: Any, __: Any, send: Any) -> None:
+            await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"4")]})
+            await has_head.wait()
+            await send({"type": "http.response.body", "body": b"late"})
+
+        config, state = Config(answer_late, log_config=None), ServerState()
+        config.load()
+        loop = asyncio.get_running_loop()
+        server = await loop.create_server(lambda: BoundedProtocol(config, state, {}), "127.0.0.1", 0)
+        reader, writer = await asyncio.open_connection(*server.sockets[0].getsockname())
+        writer.write(b"GET / HTTP/1.1\r\nHost: hall.example\r\n\r\n")
+        async with asyncio.timeout(SECONDS):
+            await reader.readuntil(b"\r\n\r\n")
+            has_head.set()
+            assert await reader.readexactly(4) == b"late"
         await end(server, state, writer)
 
     asyncio.run(play())
