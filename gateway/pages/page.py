@@ -73,7 +73,10 @@ class SignInNeeded(Exception):
 def text_in(posted: FormData, name: str) -> str:
     """Return the text in a posted field. Browsers send a line break as CR LF, but count it as one character (HTML,
     maxlength), so it becomes one here."""
-    return str(posted.get(name, "")).replace("\r\n", "\n").replace("\x00", "").strip()
+    # `get` would raise and catch an error for each missing field, and pages ask for many that were not posted
+    if name not in posted:
+        return ""
+    return str(posted[name]).replace("\r\n", "\n").replace("\x00", "").strip()
 
 
 class FreshSignInNeeded(SignInNeeded):

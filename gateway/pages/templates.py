@@ -64,6 +64,8 @@ STYLE_SHEET_ADDRESS: Final = style("onehall")
 _SCRIPT: Final = re.compile(r'(?<=src=")/static/([\w/.-]+\.js)(?=")')
 """Matches the address of a script in a template."""
 
+_SPECIAL: Final = re.compile("[&<>'\"]")
+"""Matches each character that `escape` replaces."""
 
 _OF_DICTIONARIES: Final = frozenset(dir(dict))
 """The names of a dictionary's own attributes, such as `items` and `get`."""
@@ -193,7 +195,19 @@ class _Environment(Environment):
 
     def _generate(self, source: nodes.Template, *arguments: Any, **named: Any) -> str:
         written: Any = {name: self.globals[name] for name in ("say", "built", "style", "icon", "picture")}
-        return super()._generate(_Written(written).visit(source), *arguments, **named)
+        code = super()._generate(_Written(written).visit(source), *arguments, **named)
+        return f"{code}\nescape = environment.as_html\n"
+
+    @staticmethod
+    def as_html(value: object) -> str:
+        """Return a value as it is written into a page.
+
+        Jinja would make a new `Markup` of each value, only to join them all. Most values are HTML already, or have no
+        character that must be escaped.
+        """
+        if type(value) is Markup or (type(value) is str and not _SPECIAL.search(value)):
+            return value
+        return escape(value)
 
 
 def _environment(say: Catalogue) -> Environment:

@@ -1,0 +1,29 @@
+"""What people have written stays text in a page."""
+
+import pytest
+from markupsafe import Markup, escape
+
+from gateway.pages.templates import TEMPLATES
+
+PLACES = {
+    "a page": "{{ value }}",
+    "a macro": "{% macro shown(text) %}{{ text }}{% endmacro %}{{ shown(value) }}",
+    "a saved block": "{% set saved %}{{ value }}{% endset %}{{ saved }}",
+    "a caller": "{% macro around() %}{{ caller() }}{% endmacro %}{% call around() %}{{ value }}{% endcall %}",
+    "a filtered block": "{% filter trim %}{{ value }}{% endfilter %}",
+}
+
+
+class Text(str):
+    __slots__ = ()
+
+
+@pytest.mark.parametrize("source", PLACES.values(), ids=PLACES)
+@pytest.mark.parametrize("value", [*"&<>'\"", "陈安", "a\n<b>", Text("<b>"), Markup("<b>"), ["<b>"], 3, None], ids=repr)
+def test_a_value_is_escaped_once(source, value):
+    assert TEMPLATES["en"].from_string(source).render(value=value) == escape(value)
+
+
+def test_no_character_that_must_be_escaped_is_let_through():
+    unchanged = "".join(each for each in map(chr, range(0x3000)) if TEMPLATES["en"].as_html(each) == each)
+    assert escape(unchanged) == unchanged
