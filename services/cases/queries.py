@@ -124,7 +124,7 @@ def get_case_file(
     described = declaration_rules.described(item.description)
     evidence = evidence_of(tx, case, form, purpose)
     declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
-    documents = _documents(tx, number, described, rows, declared, fetched_in(evidence))
+    documents = _documents(tx, found, described, rows, declared, fetched_in(evidence))
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: dict[str, Any] = {
         "case": case_view(case, tx.catalogue)
@@ -185,7 +185,7 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> dict[str, str]:
 
 def _documents(
     tx: Transaction,
-    number: str,
+    found: store.Shown,
     described: dict[str, Any],
     history: Sequence[Any],
     declared: Sequence[Declaration],
@@ -195,7 +195,8 @@ def _documents(
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
-    files = [each for each in attachments.list_of_case(tx.session, tx.seals.files, number) if is_shown(tx, each)]
+    attached = attachments.list_of_case(tx.session, tx.seals.files, found.case.number) if found.has_files else []
+    files = [each for each in attached if is_shown(tx, each)]
     demanded, seen = requests.documents_demanded(history), requests.documents_seen(history)
     return documents_view(described, files, declared, demanded, seen, fetched)
 
@@ -253,7 +254,7 @@ def _for_staff(
     colleagues = staff.list_colleagues(tx, case) if "assign" in actions else []
     return {
         "choices": {name: choices[name] for name in actions if name in choices} | {"assign": colleagues},
-        "notes": notes.notes_for(tx, case),
+        "notes": notes.notes_for(tx, case) if found.has_notes else [],
         "texts": standard_texts.list_for_case(tx, case, actions, language),
         **staff.assigned_view(case, tx.actor, names),
         **staff.system_view(tx, case),

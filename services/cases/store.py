@@ -140,7 +140,10 @@ _LOAD_TO_SHOW = Prepared(
     ), EXISTS (SELECT FROM opinions WHERE number = :number), EXISTS (SELECT FROM declarations WHERE number = :number), (
         SELECT fields FROM account_differences AS differing
         WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
-    ) FROM cases WHERE number = :number
+    ), EXISTS (SELECT FROM case_notes WHERE number = :number),
+        EXISTS (SELECT FROM attachments WHERE number = :number)
+        OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint)
+    FROM cases WHERE number = :number
     """,  # noqa: S608
 )
 # this lock does not block new rows that only refer to the case, such as files
@@ -261,9 +264,9 @@ class Filed(NamedTuple):
 class Shown(NamedTuple):
     """A case with its form and the other data that is shown with it.
 
-    `references` are the numbers that others have for it, each with `owner` and `reference`. `has_opinions` says whether
-    anybody was ever asked for an opinion on it, and `has_declarations` whether documents were declared for it.
-    `differing` are the fields whose answers differ from the applicant's account.
+    `references` are the numbers that others have for it, each with `owner` and `reference`. `differing` are the fields
+    whose answers differ from the applicant's account. Many cases have no opinions, declarations, notes or files. The
+    fields `has_…` say so, which saves a statement for each.
     """
 
     case: Case
@@ -272,6 +275,8 @@ class Shown(NamedTuple):
     has_opinions: bool
     has_declarations: bool
     differing: Sequence[str]
+    has_notes: bool
+    has_files: bool
 
 
 def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -352,8 +357,9 @@ def load_to_show(session: Session, number: str) -> Shown | None:
     row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
     if row is None:
         return None
-    *columns, form, references, has_opinions, has_declarations, differing = row
-    return Shown(Case(*columns), form, references or [], has_opinions, has_declarations, differing or ())
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files = row
+    case = Case(*columns)
+    return Shown(case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files)
 
 
 def load_form(session: Session, number: str) -> dict[str, Any]:
