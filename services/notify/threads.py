@@ -14,6 +14,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.database import Session
+from chassis.prepared import Prepared
 from services.notify import told
 from services.notify.locales import LOCALES
 from services.notify.queries import HelpersOf, find_helpers, present_message, read_cursor, write_cursor
@@ -76,7 +77,10 @@ _OPEN = text(
     ORDER BY front.at DESC, front.id DESC, told.at DESC, told.id DESC
     """  # noqa: S608
 )
-_COUNT = text(f"SELECT count(DISTINCT {_THREAD}) FROM messages WHERE recipient = :recipient AND read_at IS NULL")  # noqa: S608
+_COUNT = Prepared(
+    "unread",
+    f"SELECT count(DISTINCT {_THREAD}) FROM messages WHERE recipient = :recipient AND read_at IS NULL",  # noqa: S608
+)
 
 _READ_ALL = text("UPDATE messages SET read_at = now() WHERE recipient = :recipient AND read_at IS NULL")
 
@@ -112,7 +116,7 @@ def mark_all_read(session: Session, recipient: str) -> None:
 
 def count_unread(session: Session, recipient: str) -> int:
     """Return how many threads in a person's inbox have messages that were not read yet."""
-    return int(session.execute(_COUNT, {"recipient": recipient}).scalar_one())
+    return int(_COUNT.execute(session, {"recipient": recipient}).scalar_one())
 
 
 def present_threads(

@@ -22,8 +22,9 @@ from services.cases.work.states import AWAITING, ENDED, OPEN
 
 Row = Mapping[str, Any]
 
-_COLUMNS: Final = ", ".join(field.name for field in fields(Case))
-_OF_CASE: Final = ", ".join(f"c.{field.name}" for field in fields(Case))
+_FIELDS: Final = tuple(field.name for field in fields(Case))
+_COLUMNS: Final = ", ".join(_FIELDS)
+_OF_CASE: Final = ", ".join(f"c.{name}" for name in _FIELDS)
 _NAMED: Final = f"{named()} AS named"
 """Whom a case is about. Every list of the overview has it."""
 
@@ -169,7 +170,7 @@ _PARSED: Final[Mapping[str, Callable[[str], Any]]] = {
 
 
 def case_of(row: Row) -> Case:
-    values = {field.name: row[field.name] for field in fields(Case)}
+    values = {name: row[name] for name in _FIELDS}
     return Case(**values | {name: parse(row[name]) for name, parse in _PARSED.items() if row[name]})
 
 
