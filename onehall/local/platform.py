@@ -7,7 +7,7 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cached_property
 from pathlib import Path
@@ -27,7 +27,15 @@ from onehall.local.environment import (
     write_environment,
 )
 from onehall.local.needs import all_needs
-from onehall.local.programs import BROKER, DATABASE, RELAYS, Program, all_programs, supervisor_configuration
+from onehall.local.programs import (
+    BROKER,
+    DATABASE,
+    RELAYS,
+    Program,
+    all_programs,
+    before_broker,
+    supervisor_configuration,
+)
 from onehall.local.readiness import await_ready
 from onehall.local.report import Failure, Stopwatch, Tell, silent, wait_until
 from onehall.local.state import ROOT, State, ports_for
@@ -124,16 +132,13 @@ class Platform:
             self._await_database()
             self.migrate()
             ours = [program for program in self.programs if program.stage >= RELAYS]
-            # the broker takes longest to start, so the services and the gateway already load in the meantime. Relays,
-            # which publish events, start later: they load quickly, and would only log that there is no broker yet
-            self._request_start([program for program in ours if program.stage > RELAYS])
             if not self.state.seeded.exists():
                 self._seed()
-            self._await_broker()
+            self._await_broker(meanwhile=before_broker(ours))
             with self.stopwatch.phase("relays, services and gateway ready"):
                 self._request_start(ours)
                 await_ready(self, ours)
-                await_ready(_BesideBroker(self), ours)
+                await_ready(_Waiting(self, self._has_broker), ours)
         return begun_here
 
     def up_servers(self) -> None:
@@ -276,13 +281,33 @@ class Platform:
                 await_ready(self, self._replicas("database"))
                 database.provide(self.ports["database"], self.secret["database"], roles)
 
-    def _await_broker(self) -> None:
+    def _await_broker(self, meanwhile: Sequence[Program] = ()) -> None:
         with self.stopwatch.phase("broker and stand-ins ready"):
+            self._load_beside_broker(meanwhile)
             await_ready(self, [program for program in self.programs if program.stage < RELAYS])
             if not uses_private_broker(self._given):
                 uri = self.environment["AMQP_URI"]
                 advice = Failure("the broker in AMQP_URI does not answer: start it, or unset AMQP_URI")
                 wait_until(lambda: broker.answers(uri), 10, advice)
+
+    def _load_beside_broker(self, programs: Sequence[Program]) -> None:
+        """Start these programs while the broker starts, which takes longest. They leave it one core: otherwise all of
+        them would slow it down, and then wait for it."""
+        brokers = [program for program in self.programs if program.stage == BROKER]
+
+        def is_over(program: Program) -> bool:
+            return health.accepts(program.port) or all(map(self.is_ready, brokers))
+
+        spare = max(1, (os.cpu_count() or 1) - 1)
+        for first in range(0, len(programs), spare):
+            turn = list(programs[first : first + spare])
+            self._request_start(turn)
+            await_ready(_Waiting(self, is_over), turn)
+
+    def _has_broker(self, program: Program) -> bool:
+        """Whether a process is ready, and has reached the message broker. A process that starts before the broker says
+        that it is ready, although it can connect only some seconds later."""
+        return self.is_ready(program) and not health.misses_broker(program.port)
 
     def _request_start(self, programs: list[Program]) -> None:
         self._supervisor.request_start(program.full_name for program in programs)
@@ -324,16 +349,12 @@ class Platform:
             yield
 
 
-class _BesideBroker:
-    """Says like `Platform` whether a process is ready, but waits until the process has also reached the message broker.
+class _Waiting:
+    """Lets `await_ready` wait for another condition than `Platform.is_ready`."""
 
-    A process that starts before the broker says that it is ready, although it can connect to the broker only some
-    seconds later.
-    """
-
-    def __init__(self, platform: Platform) -> None:
+    def __init__(self, platform: Platform, condition: Callable[[Program], bool]) -> None:
         self.states, self.log_of = platform.states, platform.log_of
-        self._platform = platform
+        self._condition = condition
 
     def is_ready(self, program: Program) -> bool:
-        return self._platform.is_ready(program) and not health.misses_broker(program.port)
+        return self._condition(program)

@@ -86,10 +86,11 @@ def stage_of(process: Process) -> int:
 
 
 def before_broker(programs: Sequence[Program]) -> list[Program]:
-    """Return the programs that may start before the broker answers: the services and the gateway, and then the
-    processes that need no broker. Relays load quickly, and would only log that there is none yet."""
+    """Return the programs that may start before the broker answers: the gateway, which loads longest, the services,
+    and the processes that need no broker. Relays load quickly, and would only log that there is none yet."""
     alone = {process.name for process in processes()} - broker_accounts.NAMES
-    return [each for each in programs if each.stage > RELAYS] + [each for each in programs if each.process in alone]
+    early = (each for each in programs if each.stage > RELAYS or each.process in alone)
+    return sorted(early, key=lambda each: -each.stage)
 
 
 WITHOUT_DNS = {"EVENTLET_NO_GREENDNS": "yes"}
@@ -170,7 +171,7 @@ def _stand_ins(state: State, ports: Mapping[str, int], given: Mapping[str, str])
         "smtp": (uses_private_smtp(given), [str(state.mail)]),
     }
     wanted = {name: arguments for name, (is_wanted, arguments) in every.items() if is_wanted}
-    # the logins of others cost no process of their own
+    # the external logins cost no process of their own
     return {"logins": [gateway]} | wanted if wanted else {}
 
 

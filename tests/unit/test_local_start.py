@@ -1,0 +1,16 @@
+"""What a local platform loads while its broker starts."""
+
+from contracts.topology import SERVICES
+from onehall.local.programs import all_programs, before_broker
+from onehall.local.state import State, ports_for
+
+ELSEWHERE = dict.fromkeys(("AMQP_URI", *(f"ONEHALL_{name.upper()}_DATABASE_URL" for name in SERVICES)), "elsewhere")
+
+
+def test_the_slowest_load_first_and_relays_wait_for_the_broker(tmp_path):
+    first, *others = (
+        each.name for each in before_broker(all_programs(State(tmp_path), ports_for(8000, 1), 1, ELSEWHERE))
+    )
+    assert first == "gateway"
+    assert set(others[:4]) == set(SERVICES)
+    assert set(others[4:]) == {"logout-identity", "registries-cases", "sender-notify", "seals-cases"}
