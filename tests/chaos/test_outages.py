@@ -2,8 +2,10 @@
 
 import json
 import os
+import re
 import signal
 import uuid
+from collections import Counter
 from contextlib import closing
 from datetime import UTC, datetime
 
@@ -16,6 +18,7 @@ from cli.oidc import sign_in
 from contracts import filters, topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseSubmitted
+from onehall.local import health
 from tests.chaos.faults import frozen, last, let_queues_be_written, memory_alarm, pids, readiness, stopped
 from tests.chaos.load import HONEST, under_load
 from tests.people import APP
@@ -56,6 +59,15 @@ def test_filings_are_answered_while_the_broker_is_frozen(platform, people, ledge
     assert pids(platform) == before, "no process ended for want of a broker"
 
 
+def count_calls(platform):
+    """Return how many calls the gateway has sent to services, by transport."""
+    metrics = httpx2.get(f"http://127.0.0.1:{platform.ports['gateway']}/metrics").raise_for_status().text
+    calls = Counter()
+    for transport, count in re.findall(r'(?m)^onehall_rpc_calls_total{.*transport="(\w+)".*} (\S+)$', metrics):
+        calls[transport] += float(count)
+    return calls
+
+
 def test_people_sign_in_and_file_during_an_alarm_of_the_broker(platform, people, ledger):
     people.file_until_answered()
     before = pids(platform)
@@ -63,9 +75,13 @@ def test_people_sign_in_and_file_during_an_alarm_of_the_broker(platform, people,
         base = platform.environment["ONEHALL_BASE_URL"]
         for _ in range(5):
             sign_in(base, APP, "citizen", PASSWORD).close()
+        wait_until("the gateway has noticed the alarm", lambda: health.misses_broker(platform.ports["gateway"]))
+        calls = count_calls(platform)
         filed = [people.file() for _ in range(5)]
         assert {response.status_code for response in filed} == {httpx2.codes.CREATED}
-        assert max(response.elapsed.total_seconds() for response in filed) < 4, "a call has waited for the broker"
+        # a gateway that takes the broker for usable sends reads there, and waits for it before each filing
+        assert set(count_calls(platform) - calls) == {"http"}, "a call has waited for the broker"
+        assert health.misses_broker(platform.ports["gateway"])
     ledger.require_one_effect_each({response.json()["number"] for response in filed})
     assert pids(platform) == before, "no process ended for want of a broker"
 

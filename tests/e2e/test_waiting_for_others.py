@@ -97,10 +97,13 @@ def test_a_login_of_others_that_hangs_holds_up_nobody_else(issuer, onehall, netw
         return visitor.browser.get(f"/login/from/{name}", params={"state": state, "code": secrets.token_hex(4)})
 
     try:
-        usual = median(Visitor(issuer, network).sign_in() for _ in range(USUAL))
+        # the first sign-in of a process loads what it needs
+        Visitor(issuer, network).sign_in()
         with at_once([lambda each=each: come_back(each) for each in visitors]) as coming:
             wait_until("all wait there", lambda: login.tokens == WAITING, SLOW)
-            require_quick(usual, Visitor(issuer, network).sign_in, lambda: not any(each.done() for each in coming))
+            Visitor(issuer, network).sign_in()
+            # if a service waited with them, the sign-in could have gone on only after some of them had given up
+            assert not any(each.done() for each in coming)
         # on a busy machine, the gateway may be the first to give up
         told = {each.result().headers["location"].rpartition("&told=")[2] for each in coming}
         assert told <= {f"{outcome}&by={name}" for outcome in ("slow", "away")}
