@@ -7,7 +7,7 @@ import asyncio
 from typing import Any, cast
 
 import httptools
-from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
+from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol, RequestResponseCycle
 
 MAX_BESIDE_BODY = 65_536
 """The most bytes that a request may have besides its body: request line, headers, the framing of chunks, and trailers.
@@ -88,6 +88,8 @@ class BoundedProtocol(HttpToolsProtocol):
     so a header that never ends would fill the memory."""
 
     _beside_body = 0
+    _answering: RequestResponseCycle | None = None
+    """The request that is being answered. uvicorn keeps only the one that came last, which may wait behind it."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -118,8 +120,12 @@ class BoundedProtocol(HttpToolsProtocol):
     def on_headers_complete(self) -> None:
         if not self.is_offered_another:
             super().on_headers_complete()
-            if self.scope["method"] != "HEAD":
-                self.cycle.transport = cast("asyncio.Transport", _Packet(self.transport, self.loop))
+
+    def _start_asgi_task(self, cycle: RequestResponseCycle, app: Any) -> None:
+        self._answering = cycle
+        if cycle.scope["method"] != "HEAD":
+            cycle.transport = cast("asyncio.Transport", _Packet(self.transport, self.loop))
+        super()._start_asgi_task(cycle, app)
 
     def on_message_complete(self) -> None:
         if self.is_offered_another:
@@ -127,10 +133,16 @@ class BoundedProtocol(HttpToolsProtocol):
         self._beside_body = 0
         super().on_message_complete()
 
+    def connection_lost(self, exc: Exception | None) -> None:
+        if self._answering is not None and not self._answering.response_complete:
+            self._answering.disconnected = True
+            self._answering.message_event.set()
+        super().connection_lost(exc)
+
     def shutdown(self) -> None:
         """Close the connection if its answer never ends by itself. Otherwise the server could not stop, since it waits
         for all answers to end."""
-        if self.scope is not None and self.scope.get(ENDLESS):
+        if self._answering is not None and self._answering.scope.get(ENDLESS):
             self.transport.close()
         else:
             super().shutdown()

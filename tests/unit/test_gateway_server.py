@@ -8,6 +8,7 @@ from itertools import chain, repeat
 from typing import Any
 
 import pytest
+import uvloop
 from uvicorn.config import Config
 from uvicorn.server import ServerState
 
@@ -184,3 +185,34 @@ def test_a_head_does_not_wait_for_a_late_body() -> None:
         await end(server, state, writer)
 
     asyncio.run(play())
+
+
+@pytest.mark.parametrize("new_loop", [asyncio.new_event_loop, uvloop.new_event_loop], ids=["asyncio", "uvloop"])
+@pytest.mark.parametrize("does_server_stop", [False, True], ids=["the client leaves", "the server stops"])
+def test_an_endless_answer_ends_although_a_request_waits_behind_it(new_loop: Any, does_server_stop: bool) -> None:
+    async def go_on(scope: Any, receive: Any, send: Any) -> None:
+        scope[ENDLESS] = True
+        await send({"type": "http.response.start", "status": 200, "headers": []})
+        await send({"type": "http.response.body", "body": b":", "more_body": True})
+        while (await receive())["type"] != "http.disconnect":
+            pass
+
+    async def play() -> None:
+        config, state = Config(go_on, log_config=None), ServerState()
+        config.load()
+        loop = asyncio.get_running_loop()
+        server = await loop.create_server(lambda: BoundedProtocol(config, state, {}), "127.0.0.1", 0)
+        reader, writer = await asyncio.open_connection(*server.sockets[0].getsockname())
+        writer.write(b"GET / HTTP/1.1\r\nHost: hall.example\r\n\r\n" * 2)
+        async with asyncio.timeout(SECONDS):
+            await reader.readuntil(b":\r\n")
+            (connection,), (answer,) = state.connections, state.tasks
+            if does_server_stop:
+                connection.shutdown()
+            else:
+                writer.close()
+            await asyncio.wait({answer})
+        await end(server, state, writer)
+
+    with asyncio.Runner(loop_factory=new_loop) as runner:
+        runner.run(play())
