@@ -16,17 +16,19 @@ from gateway.services import identity
 from gateway.settings import GatewaySettings
 
 KEY = "ONEHALL_RPC_SECRET"
-AGAIN_SECONDS = 30.0
+FIRST_PAUSE, LONGEST_PAUSE = 1.0, 30.0
 
 
 async def note_start(rpc: Rpc) -> None:
-    """Tell `identity` that the gateway has started, and try again until it has noted this. During an upgrade, an older
-    `identity` does not know this call."""
+    """Tell `identity` that the gateway has started, and try again until it has noted this. It may start just after the
+    gateway. During an upgrade, an older `identity` does not know this call."""
     said = (statusz.process(), commit(), fingerprints(GatewaySettings, KEY), KEY)
+    pause = FIRST_PAUSE
     while True:
         try:
             await rpc.by(SYSTEM).call(identity.note_start, *said)
         except (ServiceError, InternalError):
-            await asyncio.sleep(AGAIN_SECONDS)
+            await asyncio.sleep(pause)
+            pause = min(pause * 2, LONGEST_PAUSE)
         else:
             return
