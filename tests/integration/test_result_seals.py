@@ -374,6 +374,45 @@ def test_a_result_that_is_revoked_while_it_is_sealed_loses_that_seal(city):
     assert city.service.withdrawn == {made: "misused"}
 
 
+@pytest.mark.parametrize("late", [timedelta(), sealing.LEASE, timedelta(days=2)], ids=["prompt", "late", "forgotten"])
+@pytest.mark.parametrize("change", ["revoked", "extended"])
+def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, change, late):
+    number = city.approve()
+    city.download(number)
+    former, (result, content) = city.row(number), city.newest(number)
+
+    class Slow(http_service.HttpSealService):
+        """While this service makes the seal, the result changes. Then another process looks for work."""
+
+        async def seal(self, document):
+            if change == "revoked":
+                city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
+            else:
+                extend = text("UPDATE results SET valid_until = '2040-01-31' WHERE id = :id")
+                city.within(lambda tx: tx.session.execute(extend, {"id": result.id}))
+            city.later += late
+            await asyncio.to_thread(city.seal)
+            return await super().seal(document)
+
+    city.seal(Slow(http_service.connect(city.service.url, seal_service.SECRET)._http))
+    assert former.id in city.service.sealed
+    assert city.verify(content.code, datetime.now(UTC))["documents"] == []
+    if change == "revoked":
+        assert city.state(number) is None
+        with pytest.raises(ActionNotAllowed):
+            city.within(sealing.download_sealed, KEYS, number, None, actor=city.citizen)
+    else:
+        assert city.sealed(number) is None
+
+    for _ in range(2):
+        city.later += timedelta(seconds=1)
+        city.seal()
+    assert former.id in city.service.withdrawn
+    assert not city.store._system.find(city.store._folder(former.id))
+    if change == "extended":
+        assert "2040" in PdfReader(io.BytesIO(city.sealed(number))).pages[0].extract_text()
+
+
 def test_a_seal_whose_withdrawal_had_no_answer_is_not_used_again(city):
     number = city.approve()
     city.later = SOON

@@ -171,8 +171,11 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     seal = seal_store.find_by_id(tx.session, seal_id)
     if seal is None or seal.sha256 is None:
         return None
-    # everybody who verifies the result can compare it
-    store.keep_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
+    result, _ = store.load_by_id(tx.session, tx.seals.results, [seal.result])[seal.result]
+    # everybody who verifies the result can compare it. If the result has ended or changed meanwhile, nobody gets this
+    # document, and its seal is withdrawn next
+    if result.status == domain.VALID and _document(seal, result):
+        store.keep_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
     return seal.sha256
 
 
