@@ -74,7 +74,7 @@ def _about_settings(told: Iterable[Told]) -> Iterator[Finding]:
             where[rule].add(process)
     for rule in hardening.RULES:
         if not names[rule]:
-            yield Finding(State.WELL, f"weak-{rule}", says=("weak.none",))
+            yield Finding(State.WELL, f"weak-{rule}", says=("weak.none-within" if rule == "repeated" else "weak.none",))
             continue
         values = {"settings": ", ".join(sorted(names[rule])), "processes": ", ".join(sorted(where[rule]))}
         yield Finding(State.NOTE if rule == "left" else State.WRONG, f"weak-{rule}", values, hurt=f"weak.{rule}")

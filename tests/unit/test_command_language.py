@@ -119,6 +119,13 @@ def test_the_next_step_for_a_weak_setting_is_in_the_language_of_the_rest(
     assert [line.code for line in lines.values() if line.state == State.WELL and line.next] == []
 
 
+def test_hardening_says_that_it_does_not_compare_the_secrets_of_processes(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("chassis.hardening.judge", lambda _: {})
+    lines = {found.code: found.in_words() for found in hardening._about_settings([])}
+    assert lines["weak-repeated"].state == State.WELL
+    assert "different processes are not compared" in lines["weak-repeated"].says
+
+
 def test_english_reads_no_catalogue_and_looks_as_before(capsys: pytest.CaptureFixture[str]) -> None:
     language.catalogue.cache_clear()
     told = printed(capsys, Line(State.WRONG, "登录 x", "refuses us", hurt="nobody can sign in", next="timedatectl"))
