@@ -54,6 +54,8 @@ class Replayer:
         self._unbound: set[str] = set()
         self._with_dead: set[str] = set()
         """The queues that have got their lost dead letters again."""
+        self.down: frozenset[str] = frozenset()
+        """The queues that did not run at the last check. To read one would end the connection, and so publishing."""
 
     def unbind(self) -> None:
         """Unbind all queues that are still getting the history, before anything is published. They must get no new
@@ -152,7 +154,8 @@ class Replayer:
         """Send a queue the dead letters that were lost with it, or after they were put back. They are older than
         everything else that it gets, so they come first. If this queue is lost once more, it happens again."""
         if lost := self._store.lost_dead(queue.name):
-            kept = frozenset(self._dead_positions.read(queue))
+            # if it is not known which ones are left, all are sent
+            kept = frozenset(() if queue.dead in self.down else self._dead_positions.read(queue))
             lost = self._store.with_later(queue, [position for position in lost if position not in kept])
         for first in range(0, len(lost), BATCH):
             rows: list[Row] = []

@@ -57,6 +57,7 @@ class Watch:
         except for dead letters. Raise `httpx2.HTTPError` if the broker's management plugin does not answer."""
         position = self._publisher.position
         seen = self._management.look()
+        self._replayer.down = frozenset(name for name, depth in seen.queues.items() if depth is None)
         self._delete_stuck(queues, from_outside, seen)
         for queue in from_outside:
             self._keep(queue, seen)

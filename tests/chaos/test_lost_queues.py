@@ -87,6 +87,37 @@ def test_a_queue_with_damaged_files_is_replaced_and_its_subscriber_gets_what_it_
 
 
 @pytest.mark.long
+def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too(platform, people, ledger):
+    """The relay asks which dead letters are left before it fills a queue. They stay until an operator deletes them."""
+    first = people.file_until_answered()
+    ledger.require_one_effect_each({first})
+    let_queues_be_written(platform)
+    before = restored(platform, SERVICE)
+    with stopped(platform, "broker"):
+        damage(platform, SERVICE.name)
+        damage(platform, SERVICE.dead)
+        # what the relay saves if this event is a dead letter
+        ledger.execute(
+            "cases",
+            "INSERT INTO queue_dead_letters (queue, handled, except_last, positions)"
+            " SELECT %s, (SELECT max(position) FROM outbox), 0, ARRAY[min(position)] FROM outbox WHERE subject = %s",
+            SERVICE.name,
+            first,
+        )
+    cases = {first, people.file_until_answered()}
+    try:
+        wait_until("it is replaced", lambda: restored(platform, SERVICE) > before, STUCK_SECONDS + 4 * FOUND_SECONDS)
+        wait_until("notify has heard all", lambda: not ledger.lost("notify", cases), STUCK_SECONDS + SLOW)
+    finally:
+        # twice, as the runbook says
+        for _ in range(2):
+            with broker_channel(platform) as channel:
+                channel.queue_delete(SERVICE.dead)
+                wait_until("it is there", lambda: broker.exists(channel.connection, SERVICE.dead), SLOW)
+    ledger.require_one_effect_each(cases)
+
+
+@pytest.mark.long
 def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, people, ledger):
     """Answers are stored nowhere else, so their queue stays until an operator deletes it."""
     let_queues_be_written(platform)
