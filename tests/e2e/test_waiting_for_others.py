@@ -1,4 +1,4 @@
-"""A hundred people wait for a login of others, or for the population register, and get no answer. Whoever signs in with
+"""A hundred people wait for an external login, or for the population register, and get no answer. Whoever signs in with
 a password does not notice it."""
 
 from __future__ import annotations
@@ -84,7 +84,7 @@ def require_quick(usual: float, sign_in: Callable[[], float], is_waiting: Callab
     assert median(taken) < max(2 * usual, NOTICED), (usual, taken)
 
 
-def test_a_login_of_others_that_hangs_holds_up_nobody_else(issuer, onehall, network):
+def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, network):
     login, name = Login(), f"slow-{secrets.token_hex(4)}"
     onehall("upstream", "add", name, "--issuer", login.issuer, "--set", "client_id=onehall", *LABELS)
     onehall("upstream", "open", name)
