@@ -17,7 +17,7 @@ from fastapi import Depends, HTTPException, Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from contracts.errors import InvalidInput, NotPermitted, UploadMoved
+from contracts.errors import InvalidInput, UploadMoved
 from contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
 from gateway.api.callers import CasesActor, Services, Stored
 from gateway.api.routers import make_router
@@ -173,7 +173,7 @@ async def take_bytes(
         raise HTTPException(CHECKSUM_MISMATCH)
     try:
         saved = await services.by(actor).call(cases.receive_part, file["id"], offset, part, came)
-    except (UploadMoved, InvalidInput, NotPermitted):
+    except (UploadMoved, InvalidInput):
         # another request has already saved these bytes, or they are refused
         await in_thread(files.store.remove_part, file["id"], part)
         raise

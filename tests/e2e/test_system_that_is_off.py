@@ -3,7 +3,6 @@ it comes back, and sends what its officials have done meanwhile."""
 
 from __future__ import annotations
 
-import base64
 import html
 import json
 import secrets
@@ -41,7 +40,6 @@ pytestmark = pytest.mark.slow
 
 CALENDARS = published(None)
 SECOND_OFFICIAL = {"id": "8018", "name": "司马光"}
-TUS = {"Tus-Resumable": "1.0.0"}
 
 _KEPT = {
     "cases": "SELECT to_jsonb(cases) FROM cases WHERE number = ANY (:numbers) ORDER BY number",
@@ -115,18 +113,6 @@ class Office:
         said = {"reason": "false-statement", "note": "Untrue.", "official": OFFICIAL, "confirmed_by": SECOND_OFFICIAL}
         return self.api.post(f"/api/v1/cases/{number}/result/revocation", json=said, headers=headers)
 
-    def begin_upload(self, number: str) -> str:
-        about = {"case": number, "document": DOCUMENT, "filename": "long.pdf"}
-        said = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
-        begun = self.api.post(
-            "/api/v1/uploads", headers=TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": said}
-        )
-        return str(begun.raise_for_status().headers["location"])
-
-    def finish_upload(self, address: str) -> httpx2.Response:
-        headers = TUS | {"Upload-Offset": "0", "Content-Type": "application/offset+octet-stream"}
-        return self.api.patch(address, content=PDF, headers=headers)
-
 
 @pytest.fixture
 def office(platform: Platform, onehall: Callable[..., str], monkeypatch: pytest.MonkeyPatch) -> Iterator[Office]:
@@ -191,7 +177,6 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     waiting, claimed, decided = accepted
     office.note(waiting, key("note")).raise_for_status()
     handed_in = office.hand_in(waiting, key("file")).raise_for_status().json()
-    upload = office.begin_upload(waiting)
     last_read = {number: read(number) for number in numbers}
     assert {case["assigned"] for case in last_read.values()} == {"me"}
 
@@ -243,7 +228,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     assert all(before.values())
 
     # it is back, and sends what its officials have done meanwhile
-    late: dict[str, httpx2.Response] = {"the rest of a file": office.finish_upload(upload)}
+    late: dict[str, httpx2.Response] = {}
     for number in numbers:
         versions = (last_read[number]["sequence"], read(number)["sequence"])
         late |= send_everything(office, number, versions)

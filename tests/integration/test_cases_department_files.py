@@ -151,21 +151,17 @@ def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
     assert office.names() == []
 
 
-@pytest.mark.parametrize("is_taken_back", [True, False])
-def test_a_system_resumes_an_upload_only_while_it_has_the_case(office, is_taken_back):
+def test_no_file_comes_in_parts_without_an_official(office):
     token = bearer(sub=office.system, client_id=office.system, scope=WORK_SCOPE, department=OFFICER.department)
     about = {"case": office.number, "document": OURS, "filename": "report.pdf"}
     said = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
     begun = office.door.post(
         "/api/v1/uploads", headers=token | TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": said}
     )
-    address = begun.headers["location"]
-    if is_taken_back:
-        office.do("act", OFFICER, "release")
+    assert (begun.status_code, office.names()) == (422, [])
+    assert "official_id" in begun.json()["errors"][0]["detail"]
+    # nor does the rest of a file whose first request was interrupted
+    left = office.do("begin_attachment", office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
     headers = token | TUS | {name.replace("_", "-"): value for name, value in BYTES.items()} | {"Upload-Offset": "0"}
-    answer = office.door.request("PATCH", address, content=PDF, headers=headers)
-    office.work()
-    [asked] = [each for each in office.listed({"number": office.number})["asked"] if each["code"] == OURS]
-    has_file = any(each["status"] != "uploading" for each in asked["files"])
-    seen = (answer.status_code, has_file, address.rpartition("/")[2] in office.objects)
-    assert seen == ((403, False, False) if is_taken_back else (204, True, True))
+    answer = office.door.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
+    assert (answer.status_code, left["id"] in office.objects) == (422, False)

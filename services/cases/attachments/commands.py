@@ -66,6 +66,7 @@ def begin_attachment(
     again with the same key, return what is known of it, and `is_there` if it has arrived.
     """
     named = domain.require_name(name)
+    _require_official(tx, is_resumable=metadata is not None)
     if idempotency_key is not None and (there := _sent_by_system(tx, target, document, named, idempotency_key)):
         return to_check_view(there, None) | {"is_there": True}
     place = require_place(tx, target)
@@ -161,6 +162,28 @@ def receive_part(
     request has continued the upload. `is_last` says that the upload is complete, for clients that did not know its
     length before. `outcome` is the result of the check, if the file was checked already.
     """
+    _require_official(tx, is_resumable=True)
+    return save_part(tx, attachment_id, offset, part, length, is_last=is_last, outcome=outcome)
+
+
+def _require_official(tx: Transaction, *, is_resumable: bool) -> None:
+    """Refuse a resumable upload to a department's own system. It would name no official, so the applicant's access log
+    could not say who has handed in the file."""
+    if is_resumable and tx.actor.is_case_system:
+        raise InvalidInput([forms.fault("/official", "withFile", True)])
+
+
+def save_part(
+    tx: Transaction,
+    attachment_id: str,
+    offset: int,
+    part: str,
+    length: int,
+    *,
+    is_last: bool,
+    outcome: dict[str, Any] | None,
+) -> dict[str, Any]:
+    """Do what `receive_part` does, also for a department's own system, whose official the caller has checked."""
     attachment = require_mine(tx, require(tx, attachment_id, for_update=True))
     require_still_assigned(tx, attachment)
     if attachment.status != domain.UPLOADING or attachment.received != offset:

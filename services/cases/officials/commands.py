@@ -109,7 +109,7 @@ def hand_in_for_official(
     case = require_case(store.load_case(tx.session, number), number)
     # officers may have taken the case back while the file was on its way
     people.require_visible(named.actor, case)
-    file = attachments.receive_part(tx, attachment_id, 0, part, length, is_last=True, outcome=outcome)
+    file = attachments.save_part(tx, attachment_id, 0, part, length, is_last=True, outcome=outcome)
     attachment_store.save_official(tx.session, attachment_id, named.actor.subject)
     looks.note_act(named, case.applicant, number, access.DOCUMENT)
     return file
