@@ -33,7 +33,7 @@ from onehall.local.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases import seals
 from services.cases.application import Application
-from services.cases.attachments import commands, domain, earlier, queries
+from services.cases.attachments import beginning, commands, domain, earlier, queries
 from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.documents import queries as documents
@@ -74,7 +74,7 @@ OTHER_OFFICER = replace(OFFICER, subject="eve", department="market-regulation")
 
 
 ENTRYPOINTS: dict[str, Any] = {
-    "begin_attachment": commands.begin_attachment,
+    "begin_attachment": beginning.begin_attachment,
     "save_checked": commands.save_checked,
     "delete_attachment": commands.delete_attachment,
     "get_upload": queries.get_upload,
@@ -612,7 +612,7 @@ def test_files_of_several_drafts_are_not_more_than_a_case_takes(hall, monkeypatc
 @pytest.mark.bad_input("a file that is too large, or one too many")
 def test_a_document_says_how_large_its_files_may_be(hall, monkeypatch):
     def begin(tx, *args):
-        return commands.begin_attachment(replace(tx, read_catalogue=lambda: SHIPPED), *args)
+        return beginning.begin_attachment(replace(tx, read_catalogue=lambda: SHIPPED), *args)
 
     monkeypatch.setitem(ENTRYPOINTS, "begin_attachment", begin)
     draft = hall.begin()

@@ -8,7 +8,8 @@ import pytest
 
 from contracts.actors import WORK_SCOPE, Actor
 from services.cases import commands as case_commands
-from services.cases.attachments import commands
+from services.cases import store
+from services.cases.attachments import beginning, commands
 from services.cases.handling import staff
 from services.cases.officials.commands import hand_in_for_official
 from tests.integration.test_cases_attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
@@ -142,13 +143,26 @@ def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
     office.give(office.system)
 
     def take_back(hall, tx, *sent):
-        begun = commands.begin_attachment(tx, *sent)
+        begun = beginning.begin_attachment(tx, *sent)
         case_commands.act_on_case(tx.acting_as(OFFICER), office.number, "release", versions="*")
         return begun
 
     monkeypatch.setattr(Office, "_begin_attachment", take_back, raising=False)
     assert office.hand_in().status_code == 403
     assert office.names() == []
+
+
+def test_officers_cannot_take_a_case_back_between_the_check_and_the_file(office, cases_database, monkeypatch):
+    save_part, locked = commands.save_part, []
+
+    def save_after_the_officer(*sent, **more):
+        with cases_database.transaction() as other:
+            locked.append(store.lock_case_at_once(other, office.number))
+        return save_part(*sent, **more)
+
+    monkeypatch.setattr(commands, "save_part", save_after_the_officer)
+    assert office.hand_in().status_code == 201
+    assert locked == [None], "whoever changes the case has to wait"
 
 
 def test_no_file_comes_in_parts_without_an_official(office):

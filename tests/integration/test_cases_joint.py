@@ -20,6 +20,7 @@ from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInpu
 from services.cases import commands, own_data, queries, seals
 from services.cases.application import Application
 from services.cases.attachments import commands as attachments
+from services.cases.attachments.beginning import begin_attachment
 from services.cases.catalogue.files import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
@@ -123,7 +124,7 @@ class Birth:
         """Hand in a good file, and return its id."""
         by = actor or self.citizen
         with self.database.transaction() as session:
-            begun = attachments.begin_attachment(
+            begun = begin_attachment(
                 transaction(session, by, catalogue=self.catalogue, now=NOW), target, document, f"{document}.pdf", length
             )
             attachments.receive_part(

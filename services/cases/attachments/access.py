@@ -101,14 +101,11 @@ def _of_system(tx: Transaction, case: Case) -> Place:
     return replace(place, system=tx.actor.client)
 
 
-def require_still_assigned(tx: Transaction, attachment: Attachment) -> None:
-    """Raise `NotPermitted` if a department's own system sends this file, and no longer has its case. Officers may have
-    taken the case back while the file was on its way. From now on they wait for this transaction."""
-    if attachment.added_by is None:
-        return
-    case = case_store.lock_case(tx.session, attachment.number or "")
-    if case is None or case.assignee != tx.actor.assignee:
-        raise NotPermitted("attach", ASSIGNMENT)
+def require_resumable(tx: Transaction) -> None:
+    """Refuse a resumable upload to a department's own system. It would name no official, so the applicant's access log
+    could not say who has handed in the file."""
+    if tx.actor.is_case_system:
+        raise InvalidInput([{"pointer": "/official", "rule": "withFile", "value": True}])
 
 
 def for_answer(tx: Transaction, place: Place, document: str) -> Place:

@@ -1,8 +1,4 @@
-"""The use cases of attachments. Each function does its work in one transaction.
-
-The database row of a file is written before its bytes are stored, and the name of every stored object starts with the
-id of that row. So a crash never leaves stored bytes that belong to no row.
-"""
+"""The use cases of attachments whose upload has begun. Each function does its work in one transaction."""
 
 from __future__ import annotations
 
@@ -14,137 +10,34 @@ from typing import Any
 
 from chassis import schedule
 from chassis.database import Session
-from chassis.recently import key_of
 from contracts.actors import Actor
 from contracts.errors import (
     ActionNotAllowed,
-    IdempotencyKeyReused,
     InvalidInput,
-    NotFound,
     NotPermitted,
-    TooManyUploads,
     UploadMoved,
 )
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, most_sent
-from services.cases import draft_access, forms
+from services.cases import forms
 from services.cases import store as case_store
 from services.cases.attachments import domain, merging, store
 from services.cases.attachments.access import (
     Place,
-    for_answer,
     require,
     require_mine,
-    require_place,
-    require_still_assigned,
+    require_resumable,
 )
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import attachment_view, to_check_view
 from services.cases.joint_parts import store as joint_store
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
-from services.cases.work import states
 from services.cases.work.states import COUNTER
 
 CHECK_LEASE = timedelta(minutes=3)
 """How long the process that receives a file has to check it. After that, another process may check it."""
 
 MOST_AT_ONCE = 20
-
-
-def begin_attachment(
-    tx: Transaction,
-    target: object,
-    document: object,
-    name: object,
-    length: object,
-    metadata: str | None = None,
-    idempotency_key: str | None = None,
-) -> dict[str, Any]:
-    """Reserve room for a file of at most `length` bytes, for a document of a draft or of an open case.
-
-    `metadata` is what the client says about the upload. `get_upload` returns it unchanged. If the same file is sent
-    again with the same key, return what is known of it, and `is_there` if it has arrived.
-    """
-    named = domain.require_name(name)
-    _require_official(tx, is_resumable=metadata is not None)
-    if idempotency_key is not None and (there := _sent_by_system(tx, target, document, named, idempotency_key)):
-        return to_check_view(there, None) | {"is_there": True}
-    place = require_place(tx, target)
-    uploading, unfiled = store.begin_one(tx.session, place.applicant)
-    sent_with = None
-    if idempotency_key is not None:
-        # look at the key before the status: the case may have been decided since the first request
-        sent_with = _hash_of(tx, idempotency_key)
-        sent = _sent_before(tx, sent_with, (place.draft, place.joint or place.number, document, named), idempotency_key)
-        if sent is not None:
-            return to_check_view(sent, None) | {"is_there": True}
-    if place.status is not None and place.status not in states.OPEN:
-        raise ActionNotAllowed("attach", place.status)
-    wanted = require_wanted(tx, place, document)
-    place = for_answer(tx, place, wanted.code)
-    size = _require_length(length)
-    if place.draft and not store.hold_draft(tx.session, place.draft):
-        raise NotFound("draft", place.draft)
-    # a picture may be larger than its limit during the upload, because the gateway shrinks it afterwards
-    kept = min(size, wanted.most_bytes)
-    domain.require_room(wanted, list_there(tx, place), size)
-    share = draft_access.share_of(place.applicant)
-    if uploading >= domain.MOST_UPLOADING * share:
-        raise TooManyUploads(domain.MOST_UPLOADING * share)
-    if place.draft and unfiled + kept > domain.MOST_UNFILED_BYTES * share:
-        raise InvalidInput([forms.fault("/file", "file.total", domain.MOST_UNFILED_BYTES * share // 2**20)])
-    attachment = Attachment(
-        id=str(uuid.uuid4()),
-        applicant=place.applicant,
-        draft=place.draft,
-        number=place.number,
-        document=wanted.code,
-        name=named,
-        length=size,
-        received=0,
-        parts=(),
-        status=domain.UPLOADING,
-        fault=None,
-        media_type=None,
-        sha256=None,
-        channel=tx.actor.channel,
-        created_at=tx.now,
-        expires_at=tx.now + domain.RESUMABLE_FOR,
-        joint=place.joint,
-        answers=place.answers,
-        added_by=place.system,
-    )
-    store.insert(tx.session, tx.seals.files, attachment, metadata, sent_with)
-    return to_check_view(attachment, wanted)
-
-
-def _hash_of(tx: Transaction, key: str) -> str:
-    return key_of("file", tx.actor.client, tx.actor.hand, key).hex()
-
-
-def _sent_by_system(tx: Transaction, target: object, document: object, name: str, key: str) -> Attachment | None:
-    """Return the file if a department's own system has sent it before with this key, and it has arrived. This also
-    works if the case is no longer assigned to the system."""
-    sent = store.load_sent_with(tx.session, tx.seals.files, _hash_of(tx, key)) if tx.actor.is_case_system else None
-    if sent is None or sent.status not in domain.HANDED_IN:
-        return None
-    if ({"number": sent.number}, sent.document, sent.name) != (target, document, name):
-        raise IdempotencyKeyReused(key)
-    return sent
-
-
-def _sent_before(tx: Transaction, sent_with: str, file: tuple[object, ...], key: str) -> Attachment | None:
-    """Return the file if it was sent before with this key, and has arrived. If its upload was interrupted, it begins
-    anew. Raise `IdempotencyKeyReused` if the key belongs to another file."""
-    sent = store.load_sent_with(tx.session, tx.seals.files, sent_with)
-    if sent is None:
-        return None
-    if (sent.draft, sent.joint or sent.number, sent.document, sent.name) != file:
-        raise IdempotencyKeyReused(key)
-    if sent.status in domain.HANDED_IN:
-        return sent
-    store.abandon(tx.session, sent.id)
-    return None
 
 
 def receive_part(
@@ -162,15 +55,8 @@ def receive_part(
     request has continued the upload. `is_last` says that the upload is complete, for clients that did not know its
     length before. `outcome` is the result of the check, if the file was checked already.
     """
-    _require_official(tx, is_resumable=True)
+    require_resumable(tx)
     return save_part(tx, attachment_id, offset, part, length, is_last=is_last, outcome=outcome)
-
-
-def _require_official(tx: Transaction, *, is_resumable: bool) -> None:
-    """Refuse a resumable upload to a department's own system. It would name no official, so the applicant's access log
-    could not say who has handed in the file."""
-    if is_resumable and tx.actor.is_case_system:
-        raise InvalidInput([forms.fault("/official", "withFile", True)])
 
 
 def save_part(
@@ -183,9 +69,8 @@ def save_part(
     is_last: bool,
     outcome: dict[str, Any] | None,
 ) -> dict[str, Any]:
-    """Do what `receive_part` does, also for a department's own system, whose official the caller has checked."""
+    """Do what `receive_part` does, also for a department's own system. The caller checks its official and case."""
     attachment = require_mine(tx, require(tx, attachment_id, for_update=True))
-    require_still_assigned(tx, attachment)
     if attachment.status != domain.UPLOADING or attachment.received != offset:
         raise UploadMoved(attachment.received)
     received = offset + length
@@ -403,12 +288,6 @@ def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]
     if attachment.joint is not None:
         return _of_joint(tx, attachment.joint)
     return domain.documents_of(merging.described(tx.catalogue, tx.item(*item)))
-
-
-def _require_length(length: object) -> int:
-    if not isinstance(length, int) or isinstance(length, bool):
-        raise InvalidInput([forms.fault("/length", "type", "integer")])
-    return length
 
 
 def _require_platform(actor: Actor) -> None:

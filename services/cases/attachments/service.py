@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from services.cases.attachments import beginning, earlier, moving
 from services.cases.attachments import commands as attachment_commands
-from services.cases.attachments import earlier, moving
 from services.cases.attachments import queries as attachment_queries
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
 
 
 class AttachmentEntrypoints(CasesBase):
-    begin_attachment = rpc_of_filer(attachment_commands.begin_attachment)
+    begin_attachment = rpc_of_filer(beginning.begin_attachment)
     get_upload = rpc_of_filer(attachment_queries.get_upload)
     receive_part = rpc_of_filer(attachment_commands.receive_part)
     get_attachment = rpc_of_filer(attachment_queries.get_attachment)

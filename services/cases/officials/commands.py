@@ -105,9 +105,10 @@ def hand_in_for_official(
     The parameters are those of `attachments.receive_part`.
     """
     named = in_name_of(tx, official)
-    number = attachment_access.require(tx, attachment_id).number or ""
-    case = require_case(store.load_case(tx.session, number), number)
-    # officers may have taken the case back while the file was on its way
+    # lock the file before its case, as everybody does
+    number = attachment_access.require(tx, attachment_id, for_update=True).number or ""
+    # officers may have taken the case back while the file was on its way. From now on they wait for this transaction
+    case = require_case(store.lock_case(tx.session, number), number)
     people.require_visible(named.actor, case)
     file = attachments.save_part(tx, attachment_id, 0, part, length, is_last=True, outcome=outcome)
     attachment_store.save_official(tx.session, attachment_id, named.actor.subject)
