@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qsl
@@ -43,8 +44,10 @@ def _handler_of(answer: Answer) -> type[BaseHTTPRequestHandler]:
             self.send_response(status)
             for name, value in {"Content-Length": str(len(sent)), **(more[0] if more else {})}.items():
                 self.send_header(name, value)
-            self.end_headers()
-            self.wfile.write(sent)
+            # some tests kill the client, or let it give up
+            with suppress(ConnectionError):
+                self.end_headers()
+                self.wfile.write(sent)
 
         def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
             """Log nothing."""
