@@ -413,12 +413,23 @@ def _heard_by(patterns: Sequence[str]) -> tuple[str, list[object]]:
     """Return the same condition as `heard_by`, but only for the key in the column `routing_key`."""
     split = [pattern.split(".") for pattern in patterns]
     return (
-        _each_by_itself(split, 1)
+        _of_types(split)
+        or _each_by_itself(split, 1)
         # the patterns may be all combinations of whole types (`case.closed`, `evidence.requested`) with the other
         # parts, but not of single words
         or _each_by_itself(split, 2)
         or ("'.' || routing_key ~ %s", [f"^({'|'.join(map(filters.to_regex, patterns))})$"])
     )
+
+
+def _of_types(split: Sequence[Sequence[str]]) -> tuple[str, list[object]] | None:
+    """Return the same condition as `heard_by`, for patterns that each take all events of a type (`case.closed.#`), as
+    those of a service do."""
+    if not split or any(list(words[2:]) != ["#"] or {ANY, "#"} & {*words[:2]} for words in split):
+        return None
+    has_no_empty_word = "strpos(routing_key || '.', '..') = 0"
+    types = [".".join(words[:2]) for words in split]
+    return f"{_word(0)} || '.' || {_word(1)} = ANY (%s) AND {has_no_empty_word}", [types]
 
 
 def _each_by_itself(split: Sequence[Sequence[str]], words_of_first: int) -> tuple[str, list[object]] | None:

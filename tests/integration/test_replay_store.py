@@ -31,6 +31,7 @@ KEYS = [
     for item in ("birth", "birth-2", "elderly-card")
 ]
 ODD_KEYS = ["", "case", "case.submitted", "case.submitted.a.b.c", "case.submitted.a.b.c.d.e", "case.submitted..b.c.d"]
+ODD_KEYS += ["case.submitted.", ".case.submitted", "case.submitted-twice.a"]
 
 
 @pytest.fixture
@@ -63,6 +64,8 @@ def let_through(cases_database):
         EventFilter(types=("case.closed", "evidence.requested", "case.submitted"), items=("birth", "birth-2")).patterns,
         topology.service_queue("notify", "cases").patterns,
         ("case.submitted.civil-affairs.*.*.birth", "case.*.market_regulation.511602.*.elderly-card"),
+        ("case.closed.#", "case.submitted.#"),
+        ("case.*.#",),
         ("case.closed.#", "case.*.*.*.*.birth"),
         (),
     ],
