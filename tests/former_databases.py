@@ -1,13 +1,15 @@
-"""Makes databases in the state of former versions."""
+"""Makes databases that a test has to itself: empty, new, or in the state of a former version."""
 
 from __future__ import annotations
 
 import secrets
 import shutil
 from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import pytest
+from psycopg2 import sql
 
 import services
 from chassis.database import Database
@@ -18,23 +20,45 @@ from onehall.local.platform import Platform
 _SERVICES = Path(services.__path__[0])
 
 
+@contextmanager
+def empty_database(servers: Platform) -> Iterator[str]:
+    """Yield the URL of a new database without tables. It is dropped after the block, because the tests of backups copy
+    all databases of the server."""
+    name, port, password = f"onehall_own_{secrets.token_hex(4)}", servers.ports["database"], secrets.token_urlsafe()
+    database.provide(port, servers.secret["database"], {name: password})
+    try:
+        yield f"postgresql://{name}:{password}@127.0.0.1:{port}/{name}"
+    finally:
+        with closing(database.connect(port, servers.secret["database"])) as connection, connection.cursor() as cursor:
+            connection.autocommit = True
+            cursor.execute(sql.SQL("DROP DATABASE {} WITH (FORCE)").format(sql.Identifier(name)))
+
+
+@contextmanager
+def new_database(servers: Platform, service: str) -> Iterator[str]:
+    """Yield the URL of a migrated database of a service, which has no rows of other tests."""
+    with empty_database(servers) as url:
+        with pytest.MonkeyPatch.context() as settings:
+            settings.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", url)
+            migrate(service)
+        yield url
+
+
 def stored_before(
     revision: str, servers: Platform, monkeypatch: pytest.MonkeyPatch, folder: Path, service: str = "rating"
 ) -> Iterator[Database]:
     """Yield a new database of a service as it was before the migration `revision`. `migrate(service)` then brings it up
     to date."""
-    name, port, password = f"onehall_former_{secrets.token_hex(4)}", servers.ports["database"], secrets.token_urlsafe()
-    database.provide(port, servers.secret["database"], {name: password})
-    url = f"postgresql://{name}:{password}@127.0.0.1:{port}/{name}"
-    monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", url)
     for path in (_SERVICES / service / "migrations" / "versions").iterdir():
         if path.is_file() and path.name < revision:
             shutil.copy(path, folder)
-    with monkeypatch.context() as former:
-        former.setattr("chassis.migrate._versions", lambda service: folder)
-        former.setattr("chassis.migrate.create", lambda service: None)
-        former.setattr("chassis.migrate._note_event_types", lambda service: None)
-        migrate(service)
-    opened = Database(url)
-    yield opened
-    opened.dispose()
+    with empty_database(servers) as url:
+        monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", url)
+        with monkeypatch.context() as former:
+            former.setattr("chassis.migrate._versions", lambda service: folder)
+            former.setattr("chassis.migrate.create", lambda service: None)
+            former.setattr("chassis.migrate._note_event_types", lambda service: None)
+            migrate(service)
+        opened = Database(url)
+        yield opened
+        opened.dispose()

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import ExitStack, closing
 from typing import Any
 
 import psycopg2
@@ -15,25 +14,24 @@ from chassis import migrate as migrating
 from chassis import tables
 from chassis.migrate import migrate
 from contracts.topology import SERVICES
-from onehall.local import database
 from onehall.local.platform import Platform
+from tests.former_databases import empty_database
 from tests.new_databases import read_out
 
 Empty = Callable[[str], str]
 
 
 @pytest.fixture
-def empty(servers: Platform, monkeypatch: pytest.MonkeyPatch) -> Empty:
+def empty(servers: Platform, monkeypatch: pytest.MonkeyPatch) -> Iterator[Empty]:
     """Makes a new, empty database, which the migrations of a service then use. Returns its URL."""
 
     def make(service: str) -> str:
-        name, port, password = f"onehall_new_{secrets.token_hex(4)}", servers.ports["database"], secrets.token_urlsafe()
-        database.provide(port, servers.secret["database"], {name: password})
-        url = f"postgresql://{name}:{password}@127.0.0.1:{port}/{name}"
+        url = made.enter_context(empty_database(servers))
         monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", url)
         return url
 
-    return make
+    with ExitStack() as made:
+        yield make
 
 
 def ask(url: str, statement: str) -> Any:
