@@ -10,6 +10,7 @@ import secrets
 import pytest
 from sqlalchemy import func, select, text, update
 
+from chassis.database import Database
 from services.identity import tables as identity_tables
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import EMAIL, ID_NUMBER, PHONE, Particulars
@@ -17,10 +18,20 @@ from services.identity.identifiers.store import Address
 from services.identity.identifiers.tables import identifiers
 from services.identity.identifiers.vault import Vault
 from services.identity.persons import commands
+from tests.former_databases import new_database
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import COOKIE_KEY, mail_of, race
 
 NEW_KEY = base64.urlsafe_b64encode(os.urandom(32)).decode()
+
+
+@pytest.fixture(scope="module")
+def identity_database(servers):
+    """A database without the thousands of accounts of other tests, which each change of the key would seal anew."""
+    with new_database(servers, "identity") as url:
+        database = Database(url)
+        yield database
+        database.dispose()
 
 
 def anybody() -> Particulars:

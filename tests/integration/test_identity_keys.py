@@ -14,6 +14,7 @@ from joserfc.errors import JoseError
 from joserfc.jwk import ECKey, KeySet
 from sqlalchemy import text
 
+from chassis.database import Database
 from chassis.resealing import reseal
 from services.identity.clients.domain import Client
 from services.identity.oauth import keys
@@ -21,12 +22,27 @@ from services.identity.sealed_columns import SEALED_COLUMNS
 from services.identity.sealing import Seal, SealedOtherwise
 from services.identity.sessions.domain import SESSION_ABSOLUTE
 from tests.command_line import call_command
+from tests.former_databases import new_database
 from tests.integration import identity_driver
 from tests.integration.identity_driver import BASE, COOKIE_KEY, Driver, header_of
 from tests.processes import wait_until
 
 CACHED = timedelta(minutes=5)
 """How long the gateway and HTTP caches keep the published keys."""
+
+
+@pytest.fixture(scope="module")
+def identity_database_url(servers):
+    """A database without the thousands of accounts of other tests, which each change of the key would seal anew."""
+    with new_database(servers, "identity") as url:
+        yield url
+
+
+@pytest.fixture(scope="module")
+def identity_database(identity_database_url):
+    database = Database(identity_database_url)
+    yield database
+    database.dispose()
 
 
 @pytest.fixture
