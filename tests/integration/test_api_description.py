@@ -9,6 +9,7 @@ import json
 import uuid
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from functools import cache
 from typing import Any
 
 import httpx2
@@ -41,6 +42,12 @@ BIRTH = {
     "mother_id_number": ID_NUMBER,
     "hospital": "广安市人民医院",
 }
+
+
+@cache
+def api_document() -> dict[str, Any]:
+    """Return the API's description. It takes long to write, and is the same for every gateway with these settings."""
+    return make_door(FakeRpc()).app.openapi()
 
 
 class Calls(FakeRpc):
@@ -104,7 +111,7 @@ class Hall:
     def __init__(self, database: Database) -> None:
         subject = str(uuid.uuid4())
         self._door = make_door(Calls(database, find_applicants=[subject], get_known_facts=ACCOUNT))
-        self.description = Description(self._door.app.openapi())
+        self.description = Description(api_document())
         self.citizen = self.person(sub=subject)
         self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")
         self.hospital = self.person(sub="org-h", client_id="org-h", organisation=HOSPITAL, scope=ANSWER_SCOPE, roles=[])

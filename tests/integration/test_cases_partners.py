@@ -22,7 +22,7 @@ from services.cases.partners import commands as agreements
 from services.cases.partners.domain import FilingAgreement
 from tests.described import Description
 from tests.id_numbers import new_id_number
-from tests.integration.test_api_description import Calls, Person
+from tests.integration.test_api_description import Calls, Person, api_document
 from tests.statements import counting
 from tests.unit.files import picture
 from tests.unit.gateway_fakes import make_door
@@ -44,7 +44,7 @@ class Town:
     def __post_init__(self) -> None:
         self.calls = Calls(self.database, identify_for_partner=self._identify, get_known_facts=None)
         self._door = make_door(self.calls)
-        self._description = Description(self._door.app.openapi())
+        self._description = Description(api_document())
         self.bank = self.program(self.partner)
         self.officer = self.person(sub="dan", roles=["officer"], department="civil-affairs")
 
