@@ -40,7 +40,8 @@ class Mailbox:
 
 def authenticate(server: Any, session: Any, envelope: Any, mechanism: str, given: Any) -> AuthResult:
     is_right = isinstance(given, LoginPassword) and given.password == PASSWORD.encode()
-    return AuthResult(success=is_right, auth_data=given)
+    # without `handled=False`, aiosmtpd does not answer a wrong password at all
+    return AuthResult(success=is_right, handled=False, auth_data=given)
 
 
 @pytest.fixture(scope="module")
