@@ -48,7 +48,7 @@ def service(authority):
     """The seal service of a local platform, as a server."""
     service = seal_service.SealService(authority)
     server = seal_service.make_server("127.0.0.1", 0, service)
-    Thread(target=server.serve_forever, daemon=True).start()
+    Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
     service.url = f"http://127.0.0.1:{server.server_port}"
     yield service
     server.shutdown()

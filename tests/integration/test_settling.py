@@ -52,10 +52,12 @@ def event(subscription, case, sequence):
 
 def bury(subscription, *bodies, replay=None):
     channel = subscription.connection.channel()
+    properties = pika.BasicProperties(headers={REPLAY_HEADER: replay} if replay else None)
+    for body in bodies[:-1]:
+        channel.basic_publish("", subscription.queue.dead, body, properties)
+    # the broker keeps the order, so all are there when it has confirmed the last one
     channel.confirm_delivery()
-    headers = {REPLAY_HEADER: replay} if replay else None
-    for body in bodies:
-        channel.basic_publish("", subscription.queue.dead, body, pika.BasicProperties(headers=headers))
+    channel.basic_publish("", subscription.queue.dead, bodies[-1], properties)
 
 
 @pytest.mark.slow
