@@ -3,8 +3,10 @@ no answer. The gateway has a real store, and uses the real commands of `cases`."
 
 import base64
 import uuid
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from sqlalchemy import text
 
 from contracts.actors import WORK_SCOPE, Actor
 from services.cases import commands as case_commands
@@ -13,6 +15,7 @@ from services.cases.attachments import beginning, commands
 from services.cases.handling import staff
 from services.cases.officials.commands import hand_in_for_official
 from tests.integration.test_cases_attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
+from tests.processes import wait_until
 from tests.unit.files import PDF
 from tests.unit.gateway_fakes import bearer
 
@@ -45,7 +48,10 @@ class Office(Hall):
     def hand_in(self, name="report.pdf", document=OURS, key=None, fields=OUYANG, content=PDF, **claims):
         """Send a file as a generated client does: the other fields follow it."""
         said = {"sub": self.system, "client_id": self.system, "scope": WORK_SCOPE, "department": OFFICER.department}
-        parts = [("file", (name, content, "application/pdf")), *((each, (None, text)) for each, text in fields.items())]
+        parts = [
+            ("file", (name, content, "application/pdf")),
+            *((each, (None, value)) for each, value in fields.items()),
+        ]
         headers = bearer(**(said | claims)) | ({"Idempotency-Key": key} if key else {})
         return self.door.post(
             f"/api/v1/cases/{self.number}/documents?document={document}", files=parts, headers=headers
@@ -111,6 +117,25 @@ def test_an_upload_that_was_interrupted_begins_anew(office):
     begun = ({"number": office.number}, OURS, "report.pdf", 1_000)
     office.do("begin_attachment", office.as_system, *begun, idempotency_key="17")
     assert office.hand_in(key="17").status_code == 201
+    assert office.names() == ["report.pdf"]
+
+
+def test_a_file_that_is_sent_again_while_it_arrives_is_kept(office, monkeypatch):
+    waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
+    sent = (office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
+    again = []
+
+    def arrive_and_send_again(hall, tx, *told):
+        file = hand_in_for_official(tx, *told)
+        again.append(pool.submit(office.do, "begin_attachment", *sent, idempotency_key="17"))
+        wait_until("the second request waits for the first", lambda: tx.session.execute(waits_for_me).scalar())
+        return file
+
+    monkeypatch.setattr(Office, "_hand_in_for_official", arrive_and_send_again)
+    with ThreadPoolExecutor(1) as pool:
+        first = office.hand_in(key="17").json()
+    second = again[0].result()
+    assert (second["id"], second.get("is_there")) == (first["id"], True)
     assert office.names() == ["report.pdf"]
 
 

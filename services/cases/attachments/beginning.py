@@ -135,7 +135,8 @@ def _sent_by_system(tx: Transaction, target: object, document: object, name: str
 def _sent_before(tx: Transaction, sent_with: str, file: tuple[object, ...], key: str) -> Attachment | None:
     """Return the file if it was sent before with this key, and has arrived. If its upload was interrupted, it begins
     anew. Raise `IdempotencyKeyReused` if the key belongs to another file."""
-    sent = store.load_sent_with(tx.session, tx.seals.files, sent_with)
+    # the first request may be saving the file at this moment. Wait for it, or a file that has arrived is abandoned
+    sent = store.load_sent_with(tx.session, tx.seals.files, sent_with, for_update=True)
     if sent is None:
         return None
     if (sent.draft, sent.joint or sent.number, sent.document, sent.name) != file:

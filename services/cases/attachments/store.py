@@ -121,7 +121,7 @@ _INSERT = text(
     VALUES ({", ".join(_WRITTEN.get(name, f":{name}") for name in _NAMES)}, :metadata, :sent_with)
     """  # noqa: S608
 )
-_SENT_WITH = text(
+_SENT_WITH = (
     f"SELECT {_COLUMNS} FROM attachments WHERE sent_with = :sent_with AND status NOT IN ('abandoned', 'refused')"  # noqa: S608
 )
 _ADDED_BY = text("UPDATE attachments SET added_by = :official WHERE id = CAST(:id AS uuid)")
@@ -338,9 +338,10 @@ def insert(
     session.execute(_INSERT, _values(attachment) | sealed | {"sent_with": sent_with})
 
 
-def load_sent_with(session: Session, seal: Seal, sent_with: str) -> Attachment | None:
+def load_sent_with(session: Session, seal: Seal, sent_with: str, *, for_update: bool = False) -> Attachment | None:
     """Return the file that was sent with this key, if it has arrived or is on its way."""
-    row = session.execute(_SENT_WITH, {"sent_with": sent_with}).one_or_none()
+    statement = text(_SENT_WITH + (" FOR UPDATE" if for_update else ""))
+    row = session.execute(statement, {"sent_with": sent_with}).one_or_none()
     return None if row is None else _opened(row, seal)
 
 
