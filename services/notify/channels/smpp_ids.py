@@ -79,7 +79,7 @@ class Ids:
         if _NUMERIC.fullmatch(report.reference):
             self._look_for_letters("told", report.reference)
             self._waiting.append((report, phone[-_PHONE_DIGITS:]))
-            self._settle()
+            self._settle(first=len(self._waiting) - 1)
             if len(self._waiting) > _MOST_WAITING:
                 self.take_as_told()
         else:
@@ -97,13 +97,16 @@ class Ids:
         if self._way is None and all(self._has_letters.values()):
             self._way = _ALIKE
 
-    def _settle(self) -> None:
+    def _settle(self, first: int = 0) -> None:
         """Pass on the waiting receipts for which it is clear now which message they mean. One receipt may show in which
-        base all others have to be read."""
-        for report, phone in self._waiting:
+        base all others have to be read. Unless it does, those before the position `first` stay unclear."""
+        for report, phone in self._waiting[first:]:
             if self._way is None and len(fitting := self._fitting(report.reference, phone)) == 1:
                 [self._way] = fitting
-        waiting, self._waiting = self._waiting, []
+        if self._way is not None:
+            first = 0
+        waiting = self._waiting[first:]
+        del self._waiting[first:]
         for report, phone in waiting:
             reference = self._find(report.reference, phone)
             if reference is None:
