@@ -26,12 +26,13 @@ def read(root: Path) -> dict[str, Any]:
 
 
 def faults(root: Path) -> Iterator[str]:
-    yield from _schema_faults(root / "docker-compose.yml")
+    overrides = sorted((root / "deploy" / "compose").glob("*.yml"))
+    yield from _schema_faults(root / "docker-compose.yml", *overrides)
     content = read(root)
     for name, service in content["services"].items():
         yield from (f"{name}: {fault}" for fault in _service_faults(root, content, service))
     yield from _env_faults(root)
-    for path in sorted((root / "deploy" / "compose").glob("*.yml")):
+    for path in overrides:
         yield from (f"{path.name}: {fault}" for fault in _override_faults(root, path, content))
 
 
@@ -40,15 +41,14 @@ def _override_faults(root: Path, path: Path, content: dict[str, Any]) -> Iterato
 
     Such a file may only change services that exist there.
     """
-    yield from _schema_faults(path)
     for name, service in read_shipped(path)["services"].items():
         if name not in content["services"]:
             yield f"{name} is not a service of docker-compose.yml"
         yield from _volume_faults(root, content, service)
 
 
-def _schema_faults(path: Path) -> Iterator[str]:
-    command = [sys.executable, "-m", "check_jsonschema", "--builtin-schema", "vendor.compose-spec", str(path)]
+def _schema_faults(*paths: Path) -> Iterator[str]:
+    command = [sys.executable, "-m", "check_jsonschema", "--builtin-schema", "vendor.compose-spec", *map(str, paths)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         yield (done.stdout + done.stderr).strip()

@@ -20,6 +20,9 @@ _PROBES = ("startupProbe", "livenessProbe", "readinessProbe")
 _HARDENED = {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True, "capabilities": {"drop": ["ALL"]}}
 _ADDRESS = re.compile(r"^http://([a-z-]+):(\d+)$")
 
+_well_shaped: set[str] = set()
+"""The documents that fit the schema. They are validated once, because the library reads the whole schema each time."""
+
 
 def base_of(root: Path) -> Path:
     return root / "deploy" / "k8s" / "base"
@@ -50,10 +53,14 @@ def _unlisted_files(base: Path) -> Iterator[str]:
 
 
 def _schema_faults(document: Document) -> Iterator[str]:
+    if repr(document) in _well_shaped:
+        return
     try:
         kubernetes_validate.validate(document, VERSION, strict=True)
     except kubernetes_validate.ValidationError as error:
         yield str(error)
+    else:
+        _well_shaped.add(repr(document))
 
 
 def _reference_faults(document: Document, documents: list[Document], secrets: Document) -> Iterator[str]:

@@ -306,7 +306,7 @@ def test_a_container_asks_itself_whether_it_is_well_and_no_proxy(process: Proces
     assert kind == "CMD"
     proxies = {f"{name}_proxy": "http://127.0.0.1:1" for name in ("http", "all")}
     with ThreadingHTTPServer(("127.0.0.1", 0), Well) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
+        Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         here = urlsplit(url)._replace(netloc=f"127.0.0.1:{server.server_port}").geturl()
         done = subprocess.run([sys.executable, *probe, here], env=proxies, capture_output=True, text=True, check=False)
         server.shutdown()
@@ -425,6 +425,7 @@ def test_check_finds_a_setting_that_has_changed_and_its_command_puts_the_table_r
 
 
 def break_file(file: Path, right: str, wrong: str) -> None:
+    assert file.resolve() == file, "it is no copy"
     text = file.read_text()
     assert right in text
     file.write_text(text.replace(right, wrong))
@@ -437,8 +438,11 @@ def copy(tmp_path: Path) -> Path:
     for file in ("docker-compose.yml", ".env.example", *pages, "departments/api.py"):
         (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / file, tmp_path / file)
-    for folder in ("deploy/compose", "deploy/grafana", "deploy/k8s", "deploy/prometheus", *prometheus.CODE):
-        shutil.copytree(ROOT / folder, tmp_path / folder, ignore=shutil.ignore_patterns("node_modules", "static"))
+    for folder in ("deploy/compose", "deploy/grafana", "deploy/k8s", "deploy/prometheus"):
+        shutil.copytree(ROOT / folder, tmp_path / folder)
+    for package in prometheus.CODE:
+        # thousands of files, which no test changes
+        (tmp_path / package).symlink_to(ROOT / package)
     return tmp_path
 
 
