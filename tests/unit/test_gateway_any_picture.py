@@ -24,6 +24,7 @@ from gateway.files.refusal import FileRefused
 from gateway.files.store import FileStore
 from tests.unit import files
 from tests.unit.gateway_fakes import FakeRpc
+from tests.unit.picture_tasks import show_environment, use_much_memory
 
 ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 RED, BLUE = (200, 30, 30), (30, 60, 200)
@@ -199,14 +200,6 @@ def test_a_photo_of_more_pixels_than_can_be_opened_at_once_becomes_smaller(monke
     assert opened(fitted(io.BytesIO(saved(halves(), "JPEG")), ["jpeg"], MAX_BYTES)).size == (32, 24)
     with pytest.raises(FileRefused, match="image-size"):
         fitted(io.BytesIO(saved(halves(), "BMP")), PICTURES, MAX_BYTES)
-
-
-def use_much_memory(_: Any) -> bytes:
-    return bytes(2 * apart.MEMORY)
-
-
-def show_environment(_: Any) -> bytes:
-    return Path("/proc/self/environ").read_bytes()
 
 
 @pytest.mark.attack("a picture is made to break into what decodes it, or to exhaust it")
