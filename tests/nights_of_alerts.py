@@ -4,6 +4,7 @@ makes. `promtool` then checks which of our alerts fire."""
 from __future__ import annotations
 
 import json
+import os
 import subprocess
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -162,7 +163,10 @@ def faults(rules: Path, folder: Path, night: Mapping[Series, Values], looks: Map
     }
     written = folder / "night.yml"
     written.write_text(json.dumps({"rule_files": [str(rules)], "evaluation_interval": "1m", "tests": [test]}))
-    done = subprocess.run(["promtool", "test", "rules", written], capture_output=True, text=True, check=False)
+    # promtool evaluates one rule after the other. More threads, and collecting garbage often, only cost it time
+    environment = os.environ | {"GOMAXPROCS": "1", "GOGC": "500"}
+    command = ["promtool", "test", "rules", str(written)]
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     return "" if done.returncode == 0 else done.stdout + done.stderr
 
 
