@@ -225,7 +225,6 @@ def test_every_page_is_large_and_for_everybody(
     language: str,
     screen: dict[str, int],
 ) -> None:
-    number = people.file(person.username).json()["number"]
     with standing(browser, base, screen, language) as page:
         page.add_init_script(AXE_SCRIPT)
         for address in ("/kiosk/", "/kiosk/progress", "/kiosk/nothing", "/kiosk/sign-in?next=/kiosk/cases"):
@@ -235,6 +234,8 @@ def test_every_page_is_large_and_for_everybody(
         press(page, "kiosk.send-code")
         require_large(page, language, screen)
         tap(page, code_for(platform, person.phone))
+        # not earlier: after the message about the filing, the provider sends no code to this phone for half a minute
+        number = people.file(person.username).json()["number"]
         tap(page, person.id_number[-6:])
         press(page, "kiosk.sign-in")
         require_large(page, language, screen)
