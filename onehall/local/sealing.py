@@ -9,6 +9,7 @@ This module is imported at the first seal, because pyHanko takes half a second a
 from __future__ import annotations
 
 import io
+from functools import cache
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 
@@ -31,6 +32,9 @@ from onehall.local.seal_authority import CLOCK, REVOKED, ROOT, SEAL
 
 _FIELD = "seal"
 _PICTURE = Path(__file__).with_name("seal.typ")
+_ROOM = 20_000
+"""How many bytes a document keeps free for its signature, which needs about half of them. Without this number, pyHanko
+signs twice, the first time only to measure."""
 _name = generic.pdf_name
 
 
@@ -54,7 +58,7 @@ def seal(document: bytes, page: int, box: tuple[int, int, int, int], by: str, fo
         dss_settings=DSSContentSettings(include_vri=False, placement=SigDSSPlacementPreference.TOGETHER_WITH_SIGNATURE),
     )
     signer = signers.SimpleSigner(own, _key(folder, SEAL), every)
-    stamper = DummyTimeStamper(clock, _key(folder, CLOCK), every)
+    stamper = _stamper(root.dump(), clock.dump(), _key(folder, CLOCK).dump())
     made = io.BytesIO()
     with NamedTemporaryFile(suffix=".pdf") as picture:
         picture.write(_drawn(by))
@@ -64,8 +68,17 @@ def seal(document: bytes, page: int, box: tuple[int, int, int, int], by: str, fo
             background=ImportedPdfPage(picture.name),
             background_layout=SimpleBoxLayoutRule(AxisAlignment.ALIGN_MID, AxisAlignment.ALIGN_MID, Margins()),
         )
-        signers.PdfSigner(how, signer, timestamper=stamper, stamp_style=style).sign_pdf(writer, output=made)
+        sealer = signers.PdfSigner(how, signer, timestamper=stamper, stamp_style=style)
+        sealer.sign_pdf(writer, bytes_reserved=_ROOM, output=made)
     return made.getvalue()
+
+
+@cache
+def _stamper(root: bytes, clock: bytes, key: bytes) -> DummyTimeStamper:
+    """Return the source of timestamps with these certificates and this key. It is kept, because a new one first makes a
+    timestamp on trial."""
+    every = SimpleCertificateStore.from_certs([x509.Certificate.load(root)])
+    return DummyTimeStamper(x509.Certificate.load(clock), keys.PrivateKeyInfo.load(key), every)
 
 
 def _tag(writer: IncrementalPdfFileWriter, page: int, by: str) -> None:
