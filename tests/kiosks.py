@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from playwright.sync_api import Browser, Page, ViewportSize
 
-from tests.e2e.test_pages import QUICK, follow, sign_in, visiting
+from tests.e2e.test_pages import QUICK, follow, open_signed_in, visiting
 
 UPRIGHT, WIDE = ViewportSize(width=1080, height=1920), ViewportSize(width=1920, height=1080)
 
@@ -23,8 +23,7 @@ def at_kiosk(
         code = re.search(r"[B-Z]{4}-[B-Z]{4}", waiting)
         assert code is not None
         with visiting(browser, base, scripts=False) as phone:
-            phone.goto(f"/device?user_code={code[0]}")
-            sign_in(phone, username)
+            open_signed_in(phone, f"/device?user_code={code[0]}", username)
             follow(phone.locator("button[value=allow]"))
         assert kiosk.request.get("/kiosk/wait").ok
         yield kiosk

@@ -12,7 +12,18 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.e2e.test_app import TYPED_HERE, drafts_of, open_item, phone
 from tests.e2e.test_kiosk_filing import draft, paper, scan
-from tests.e2e.test_pages import base, browser, expect_history, follow, needs_chromium, press, say, sign_in, visiting
+from tests.e2e.test_pages import (
+    base,
+    browser,
+    expect_history,
+    follow,
+    needs_chromium,
+    open_signed_in,
+    press,
+    say,
+    sign_in,
+    visiting,
+)
 from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.processes import wait_until
@@ -98,8 +109,7 @@ def test_what_is_sent_into_a_lost_network_is_there_after_trying_again(phone: Pag
 
 def test_a_text_that_never_left_is_there_when_its_page_is_opened_again(browser: Browser, base: str) -> None:
     with visiting(browser, base) as page:
-        page.goto(MESSAGE)
-        sign_in(page)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(TYPED)
         page.locator("#kind-report").check()
         lose(page, f"**{MESSAGE}", "POST")
@@ -170,8 +180,7 @@ def test_a_save_whose_answer_is_lost_is_no_answer_of_somebody_else(browser: Brow
             route.continue_()
 
     with visiting(browser, base) as page:
-        page.goto(f"/drafts/{made}/questions/all")
-        sign_in(page, "citizen2")
+        open_signed_in(page, f"/drafts/{made}/questions/all", "citizen2")
         page.context.route(f"**/drafts/{made}", save_and_say_nothing)
         page.locator("#current_address").fill(TYPED)
         wait_until("the answer is lost", lambda: page.evaluate("1") and lost)
@@ -202,8 +211,7 @@ def test_photos_are_opened_one_after_the_other(browser: Browser, base: str, tmp_
     for each in photos:
         Image.new("RGB", (900, 1200), "skyblue").save(each)
     with visiting(browser, base) as page:
-        page.goto(MESSAGE)
-        sign_in(page, "citizen2")
+        open_signed_in(page, MESSAGE, "citizen2")
         page.evaluate(OPEN_PICTURES)
         page.locator("#pictures").set_input_files(photos[:3])
         expect(page.locator(".oh-chosen__picture")).to_have_count(3)

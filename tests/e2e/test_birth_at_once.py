@@ -16,8 +16,8 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
-    sign_in,
     visiting,
     ways,
     words_of,
@@ -34,8 +34,7 @@ NUMBER = "Z510000003"
 def test_a_birth_is_one_confirmation(browser: Browser, base: str, people, language: str, scripts: bool) -> None:  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
-        page.goto("/login/start")
-        sign_in(page, "citizen2")
+        open_signed_in(page, "/login/start", "citizen2")
         number = go_the_way(page, NUMBER)
         birth = BIRTHS[NUMBER]
     mother = people.sign_in("citizen2")
@@ -78,8 +77,7 @@ def test_the_check_leads_back_to_where_it_was_needed(browser: Browser, base: str
 
 def test_what_the_registers_say_is_corrected_in_place(browser: Browser, base: str, people) -> None:  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
-        page.goto("/login/start?next=/items/birth/apply")
-        sign_in(page, "citizen2")
+        open_signed_in(page, "/login/start?next=/items/birth/apply", "citizen2")
         page.locator("#birth_certificate_number").fill("Z999999999")
         follow(page.locator("form[action$='/confirmation'] button"))
         expect(page.get_by_role("alert")).to_contain_text(words_of(page)("confirmation.not-found"))

@@ -24,9 +24,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - two are fixtures
     browser,
     follow,
     open_answers,
+    open_signed_in,
     press,
     say,
     sign_in,
+    sign_in_unseen,
     sign_out_online,
     visiting,
     ways,
@@ -45,6 +47,8 @@ renewed at once."""
 def short_permit(onehall, issuer, tmp_path_factory) -> str:
     item = next(dict(each) for each in files.read_folder() if each["code"] == "residence-permit")
     item |= {"code": SHORT, "version": 1, "conditions": [{"lacks": "short-card", "otherwise": item["name"]}]}
+    # with a second item for its life event, the home page would no longer link to the residence permit
+    item["themes"] = ["registration"]
     item["result"] = item["result"] | {
         "code": "short-card",
         "valid_months": 1,
@@ -79,8 +83,7 @@ def test_a_certificate_that_ends_soon_is_renewed_with_two_clicks(
     citizen.post(f"/api/v1/cases/{number}/documents", **paper).raise_for_status()
     people.close(number)
     with visiting(browser, base, language, scripts=scripts) as page:
-        page.goto("/login/start?next=/certificates")
-        sign_in(page)
+        open_signed_in(page, "/login/start?next=/certificates")
         clicks = [
             pressed(page, f'form[action="/certificates/{number}-1/renew"] button'),
             pressed(page, "#send button"),
@@ -101,8 +104,7 @@ def test_a_certificate_is_shown_with_a_code_that_verifies_it(browser, base, peop
     people.close(number)
     with visiting(browser, base) as page:
         page.set_viewport_size({"width": 390, "height": 844})
-        page.goto(f"/login/start?next=/certificates/{number}-1")
-        sign_in(page)
+        open_signed_in(page, f"/login/start?next=/certificates/{number}-1")
         drawn = page.locator(".oh-shown__qr").bounding_box()
         assert drawn is not None
         assert drawn["width"] > 280, "a scanner must be able to read the code from a distance"
@@ -119,8 +121,7 @@ def test_a_code_can_be_scanned_on_a_page_that_the_phone_darkens(address, browser
     people.close(number)
     with visiting(browser, base) as page:
         page.context.new_cdp_session(page).send("Emulation.setAutoDarkModeOverride", {"enabled": True})
-        page.goto(f"/login/start?next={address.format(number)}")
-        sign_in(page)
+        open_signed_in(page, f"/login/start?next={address.format(number)}")
         page.evaluate("document.querySelectorAll('details').forEach((part) => { part.open = true; })")
         background = Image.open(BytesIO(page.screenshot())).convert("L").getpixel((2, 2))
         code = page.locator(".oh-qr__svg").locator("visible=true").first
@@ -142,8 +143,7 @@ def test_a_certificate_shows_its_holders_photo(browser, base, people, short_perm
     (page,) = PdfReader(BytesIO(document)).pages
     assert len(page.images) == 1
     with visiting(browser, base) as phone:
-        phone.goto(f"/login/start?next=/certificates/{number}-1")
-        sign_in(phone)
+        open_signed_in(phone, f"/login/start?next=/certificates/{number}-1")
         drawn = phone.locator(".oh-shown__photo")
         assert drawn.evaluate("image => image.decode().then(() => image.naturalWidth)")
         assert drawn.get_attribute("alt") == say("result.photo")
@@ -184,8 +184,7 @@ def test_nineteen_days_where_half_a_year_is_needed_is_said_at_once_and_again_on_
     they must learn it before they hand in any document."""
     since = datetime.now(UTC).date() - timedelta(days=19)
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto("/login/start?next=/cases")
-        sign_in(page, "citizen2")
+        sign_in_unseen(page, "citizen2")
         begin(page)
         open_answers(page)
         page.locator("#lived_here_since").fill(since.isoformat())

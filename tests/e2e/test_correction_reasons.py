@@ -14,7 +14,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     needs_chromium,
-    sign_in,
+    sign_in_unseen,
     visiting,
 )
 from tests.processes import wait_until
@@ -37,8 +37,7 @@ def test_the_mail_says_what_is_wrong_with_the_document(platform, browser, base, 
     mine = people.sign_in("citizen")
     mine.post(f"/api/v1/cases/{number}/documents?document={PAPER}", files=sent).raise_for_status()
     with visiting(browser, base, scripts=scripts) as officer:
-        officer.goto("/login/start")
-        sign_in(officer, "officer")
+        sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
         reason = officer.locator(f"[name='reason.{PAPER}'][value={INCOMPLETE}]")
         expect(reason).to_be_hidden()
@@ -57,8 +56,7 @@ def test_the_mail_says_what_is_wrong_with_the_document(platform, browser, base, 
     )
     assert NOTE not in mail.text, "an officer's own words are on the page of the case alone"
     with visiting(browser, base, language) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto(f"/cases/{number}")
         expect(page.locator("#next")).to_contain_text(WORDS[INCOMPLETE][language])
         expect(page.locator("#next")).to_contain_text(NOTE)

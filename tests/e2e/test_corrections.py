@@ -10,9 +10,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     expect_history,
     follow,
+    open_signed_in,
     press,
     say,
-    sign_in,
     visiting,
 )
 from tests.processes import wait_until
@@ -42,8 +42,7 @@ def asked(people) -> str:
 @both_ways
 def test_a_correction_without_its_document_comes_back_with_all_that_was_typed(browser, base, asked, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto(f"/cases/{asked}/correct")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{asked}/correct")
         page.get_by_text(say("correct.answers")).click()
         page.locator("#full_name").fill("张晓兰")
         press(page, "correct.submit")
@@ -79,8 +78,7 @@ def test_a_correction_arrives_while_staff_work_on_the_case_and_may_be_sent_twice
     number = people.file().json()["number"]
     ask_for_address(people, number, "Where do you live?")
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto(f"/cases/{number}/correct")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{number}/correct")
         page.locator("#current_address").fill(MOVED)
         people.act("officer", number, "claim").raise_for_status()
         press_twice(page, "correct.submit")
@@ -96,8 +94,7 @@ def test_who_has_not_read_a_newer_request_reads_it_beside_all_that_was_typed(bro
     number = people.file().json()["number"]
     ask_for_address(people, number, "Where do you live?")
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto(f"/cases/{number}/correct")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{number}/correct")
         page.locator("#current_address").fill(MOVED)
         # somebody answers at the counter, and the officer asks again
         people.act("citizen", number, "correct").raise_for_status()
@@ -115,8 +112,7 @@ def test_who_has_not_read_a_newer_request_reads_it_beside_all_that_was_typed(bro
 @pytest.mark.slow
 def test_without_scripts_a_chosen_file_goes_with_the_correction(browser, base, asked):  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/cases/{asked}/correct")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{asked}/correct")
         page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf", b"no card"))
         press(page, "correct.submit")
         expect(page.locator(f"{CARD} .govuk-error-message")).to_contain_text(say("rule.file.type"))
@@ -145,8 +141,7 @@ def send_during_upload(page, asked):
     """Press the button of the correction while a file is still being uploaded. Return the list with the part of the
     upload that is held back."""
     page.set_default_timeout(SLOW)
-    page.goto(f"/cases/{asked}/correct")
-    sign_in(page)
+    open_signed_in(page, f"/cases/{asked}/correct")
     routes = held(page)
     page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf", LARGE))
     wait_until("the upload is under way", lambda: page.evaluate("1") and routes)
@@ -192,8 +187,7 @@ def draft(people):
 def test_without_scripts_chosen_files_go_with_the_application(browser, base, draft):  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
         page.set_default_timeout(SLOW)
-        page.goto(f"{draft}/check")
-        sign_in(page)
+        open_signed_in(page, f"{draft}/check")
         boxes = page.locator("[data-document]").filter(has=page.locator(".govuk-tag--orange"))
         count = boxes.count()
         assert count
@@ -208,8 +202,7 @@ def test_without_scripts_chosen_files_go_with_the_application(browser, base, dra
 @both_ways
 def test_a_draft_is_deleted_when_that_was_asked(browser, base, draft, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto(f"{draft}?saved=1")
-        sign_in(page)
+        open_signed_in(page, f"{draft}?saved=1")
         press(page, "draft.delete")
         press(page, "sure.delete-draft-keep")
         page.goto(f"{draft}?saved=1")
@@ -224,8 +217,7 @@ def test_a_draft_is_deleted_when_that_was_asked(browser, base, draft, scripts): 
 def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts):  # noqa: F811
     number = people.file_with_photo()
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto(f"/cases/{number}")
-        sign_in(page, "officer")
+        open_signed_in(page, f"/cases/{number}", "officer")
         page.locator("#note").fill("The card is needed.")
         page.locator("#notes summary").click()
         page.locator("#text").fill("Called them.")
@@ -247,8 +239,7 @@ def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts
 def test_a_note_of_staff_that_is_sent_twice_is_there_once(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/cases/{number}")
-        sign_in(page, "officer")
+        open_signed_in(page, f"/cases/{number}", "officer")
         page.locator("#notes summary").click()
         page.locator("#text").fill("Called them.")
         press_twice(page, "work.note-add")
@@ -265,8 +256,7 @@ def test_what_came_and_is_no_good_is_asked_for_again(browser, base, people, aske
     people.sign_in("citizen").post(f"/api/v1/cases/{asked}/documents", **sent).raise_for_status()
     people.act("citizen", asked, "correct").raise_for_status()
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/cases/{asked}")
-        sign_in(page, "officer")
+        open_signed_in(page, f"/cases/{asked}", "officer")
         again, ask = page.locator("[name=missing]"), page.locator("button[value=request_correction]")
         expect(again).to_have_count(1)
         again.check()
@@ -283,8 +273,7 @@ def test_what_came_and_is_no_good_is_asked_for_again(browser, base, people, aske
 def test_a_case_is_taken_up_when_the_originals_were_seen(browser, base, people):  # noqa: F811
     number = people.file_with_photo()
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/cases/{number}")
-        sign_in(page, "officer")
+        open_signed_in(page, f"/cases/{number}", "officer")
         page.locator("#note").fill("Seen at the desk")
         page.locator("#actions summary").first.click()
         press(page, "action.accept")
@@ -299,8 +288,7 @@ def test_a_case_is_taken_up_when_the_originals_were_seen(browser, base, people):
 def test_who_withdraws_is_told_first_what_ends(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/cases/{number}")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{number}")
         follow(page.get_by_role("button", name=say("action.withdraw")))
         expect(page.get_by_text(say("sure.withdraw-ends"))).to_be_visible()
         press(page, "sure.withdraw-keep")

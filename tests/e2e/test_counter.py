@@ -5,7 +5,6 @@ from io import BytesIO
 from urllib.parse import urlsplit
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
@@ -20,9 +19,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     require_for_everybody,
     say,
-    sign_in,
     visiting,
     ways,
     words_of,
@@ -98,10 +97,7 @@ class Work:
 @contextmanager
 def at_counter(browser, base, language="en", **options):  # noqa: F811
     with visiting(browser, base, language, **options) as page:
-        if options.get("scripts", True):
-            page.add_init_script(AXE_SCRIPT)
-        page.goto("/hall/")
-        sign_in(page, "clerk")
+        open_signed_in(page, "/hall/", "clerk")
         page.wait_for_load_state()
         yield Work(page)
 

@@ -13,7 +13,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     press,
     require_for_everybody,
     say,
-    sign_in,
+    sign_in_unseen,
     visiting,
 )
 
@@ -30,8 +30,7 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pe
     with visiting(browser, base, scripts=False) as citizen, visiting(browser, base) as officer:
         for page, username in ((citizen, "citizen2"), (officer, "supervisor")):
             page.add_init_script(AXE_SCRIPT)
-            page.goto("/login/start")
-            sign_in(page, username)
+            sign_in_unseen(page, username)
 
         citizen.goto(f"/drafts/{drafts[0]}/check")
         box = citizen.locator('[name="_declare"]')

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.e2e.test_pages import base, browser, follow, say, sign_in, visiting  # noqa: F401 - fixtures
+from tests.e2e.test_pages import base, browser, follow, open_signed_in, say, sign_in, visiting  # noqa: F401 - fixtures
 from tests.e2e.test_uploads import SLOW, draft  # noqa: F401 - fixture
 from tests.processes import wait_until
 
@@ -67,8 +67,7 @@ class Saves:
 @contextmanager
 def on_the_page(browser, base, draft):  # noqa: F811
     with visiting(browser, base) as page:
-        page.goto(f"{draft}/questions/all")
-        sign_in(page)
+        open_signed_in(page, f"{draft}/questions/all")
         page.locator("#full_name").wait_for(timeout=SLOW)
         page.set_default_timeout(SLOW)
         yield page

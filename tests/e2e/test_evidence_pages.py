@@ -14,7 +14,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     press,
     require_for_everybody,
     say,
-    sign_in,
+    sign_in_unseen,
     visiting,
 )
 from tests.processes import wait_until
@@ -26,8 +26,7 @@ ADDRESS = "思源大道 1 号"
 
 def enter(page: Page, username: str) -> None:
     page.add_init_script(AXE_SCRIPT)
-    page.goto("/login/start")
-    sign_in(page, username)
+    sign_in_unseen(page, username)
 
 
 def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811

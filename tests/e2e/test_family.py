@@ -15,8 +15,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     require_for_everybody,
-    sign_in,
+    sign_in_unseen,
     visiting,
 )
 from tests.processes import wait_until
@@ -47,8 +48,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
     with visiting(browser, base, scripts=scripts) as child, visiting(browser, base, scripts=scripts) as parent:
         for page, username in ((child, CHILD), (parent, who)):
             page.set_viewport_size(PHONE)
-            page.goto("/login/start?next=/account/")
-            sign_in(page, username)
+            sign_in_unseen(page, username)
         before = len(messages_to(platform, phone))
         child.goto("/")
         asking = CountedWay(child)
@@ -81,8 +81,7 @@ def test_its_pages_are_for_everybody(browser, base):  # noqa: F811
     with visiting(browser, base) as child, visiting(browser, base) as parent:
         for page, username in ((child, CHILD), (parent, PARENTS[2])):
             page.add_init_script(AXE_SCRIPT)
-            page.goto("/login/start?next=/account/")
-            sign_in(page, username)
+            open_signed_in(page, "/login/start?next=/account/", username)
         child.goto("/account/mandates/ask")
         in_each_language(child)
         child.locator("#phone").fill("1")
@@ -104,6 +103,7 @@ def test_its_pages_are_for_everybody(browser, base):  # noqa: F811
 
 def in_each_language(page):
     address = page.url.partition("?")[0]
-    for language in (*LANGUAGES, "en"):
+    # English is last, because the test goes on in it
+    for language in sorted(LANGUAGES, key=lambda each: each == "en"):
         page.goto(f"{address}?lang={language}")
         require_for_everybody(page, language)

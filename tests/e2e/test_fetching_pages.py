@@ -12,9 +12,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     require_for_everybody,
-    sign_in,
     visiting,
 )
 
@@ -37,8 +37,7 @@ def test_a_birth_is_reported_without_typing_what_the_register_says(browser, base
     with visiting(browser, base, language, scripts=False) as page, visiting(browser, base, language) as looking:
         looking.add_init_script(AXE_SCRIPT)
         for each in (page, looking):
-            each.goto(f"/login/start?next={at}")
-            sign_in(each)
+            open_signed_in(each, f"/login/start?next={at}")
         require_for_everybody(looking, language)
         press(page, "fetching.consent")
         assert page.get_by_role("alert").get_by_role("link").count() == len(KEYS), (

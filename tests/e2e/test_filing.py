@@ -24,10 +24,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     say,
     send,
-    sign_in,
+    sign_in_unseen,
     speak,
     visiting,
     ways,
@@ -98,8 +99,7 @@ def test_known_answers_are_not_typed_and_a_double_click_files_once(
 ):
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
-        page.goto(f"/items/{ITEM}/apply?anew=1")
-        sign_in(page, known_citizen)
+        open_signed_in(page, f"/items/{ITEM}/apply?anew=1", known_citizen)
         expect(page.get_by_text(CATALOGUES[language]("filing.known"))).to_be_visible()
         assert type_what_is_not_known(page, people.example(ITEM)) <= MOST_TYPED
         mine = people.sign_in(known_citizen)
@@ -118,8 +118,7 @@ def test_known_answers_are_not_typed_and_a_double_click_files_once(
 
 def test_two_tabs_fill_in_one_draft(browser, base, people):  # noqa: F811
     with visiting(browser, base, scripts=False) as one:
-        one.goto("/cases")
-        sign_in(one)
+        sign_in_unseen(one)
         made = people.sign_in("citizen").post("/api/v1/drafts", json={"item": ITEM, "form": {}}).raise_for_status()
         draft, two = f"/drafts/{made.json()['id']}", one.context.new_page()
         one.goto(f"{draft}/questions/all")
@@ -191,8 +190,7 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
         # another test may have left a draft, and the page would show that first
         mine.delete(f"/api/v1/drafts/{begun['id']}").raise_for_status()
     with on_a_phone(browser, base, language, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page, NEW_HERE)
+        sign_in_unseen(page, NEW_HERE)
         page.goto("/")
         way = CountedWay(page)
         way.follow(page.locator(f'a[href="/items/{ITEM}"]').first)
@@ -239,8 +237,7 @@ def test_a_photo_that_is_no_good_is_told_before_it_is_sent_and_may_be_kept(
 ):
     made = people.sign_in("citizen").post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)})
     with on_a_phone(browser, base, "en") as page:
-        page.goto(f"/drafts/{made.raise_for_status().json()['id']}/check")
-        sign_in(page)
+        open_signed_in(page, f"/drafts/{made.raise_for_status().json()['id']}/check")
         box = page.locator("#document-identity-card")
         page.locator("#camera-identity-card").set_input_files(photo_of(tmp_path, "card", changed))
         if remark:
@@ -259,8 +256,7 @@ def test_a_paper_of_the_last_time_is_handed_in_again_with_one_tap(browser, base,
     ).raise_for_status()
     made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status().json()
     with on_a_phone(browser, base, "en", scripts=scripts) as page:
-        page.goto(f"/drafts/{made['id']}/check")
-        sign_in(page)
+        open_signed_in(page, f"/drafts/{made['id']}/check")
         box = page.locator("#document-identity-card")
         follow(box.locator("[name=_earlier]"))
         expect(box.locator("a[download]")).to_have_text("card.jpg")

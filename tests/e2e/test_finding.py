@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from gateway.languages import CATALOGUES
 from tests.counted_ways import Cost, CountedWay
-from tests.e2e.test_pages import PHONE, base, browser, needs_chromium, sign_in, visiting  # noqa: F401
+from tests.e2e.test_pages import PHONE, base, browser, needs_chromium, sign_in_unseen, visiting  # noqa: F401
 
 pytestmark = needs_chromium
 say = CATALOGUES["zh-Hans"]
@@ -24,8 +24,7 @@ def at_home(browser: Browser, base: str, *, scripts: bool) -> Iterator[tuple[Pag
     counts."""
     with visiting(browser, base, "zh-Hans", scripts=scripts) as page:
         page.set_viewport_size(PHONE)
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         way = CountedWay(page)
         page.goto("/")
         yield page, way

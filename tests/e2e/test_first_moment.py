@@ -18,7 +18,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
-    sign_in,
+    sign_in_unseen,
     ways,
     words_of,
 )
@@ -73,8 +73,7 @@ def at_two_cases(browser, base, people, language="en", *, scripts=True):  # noqa
     clear(people)
     numbers = [file_case(people) for _ in range(2)]
     with visiting(browser, base, language, scripts=scripts) as officer:
-        officer.goto("/login/start")
-        sign_in(officer, OFFICER)
+        sign_in_unseen(officer, OFFICER)
         officer.goto(f"/cases/{numbers[0]}")
         yield officer, numbers
 

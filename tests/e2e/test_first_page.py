@@ -10,6 +10,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     follow,
     needs_chromium,
     sign_in,
+    sign_in_unseen,
     speak,
     visiting,
     ways,
@@ -34,8 +35,7 @@ def asked(people) -> str:
 def test_a_correction_is_one_click_away(browser, base, asked, language, scripts):  # noqa: F811
     say = CATALOGUES[language]
     with visiting(browser, base, language, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto("/")
         row = page.locator(".oh-waiting .oh-row").filter(has=page.locator(f'a[href="/cases/{asked}/correct"]'))
         expect(row.locator("time")).to_be_visible()
@@ -46,8 +46,7 @@ def test_a_correction_is_one_click_away(browser, base, asked, language, scripts)
 
 def test_the_first_pages_fit_the_smallest_phone(browser, base, asked):  # noqa: F811
     with visiting(browser, base) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.set_viewport_size(SMALL)
         for language in LANGUAGES:
             speak(page.context, base, language)
@@ -63,8 +62,7 @@ def test_larger_text_goes_with_the_person_and_fits_the_smallest_phone(browser, b
         page.goto("/")
         follow(page.get_by_role("link", name=say("site.larger-text")))
         assert page.evaluate("parseFloat(getComputedStyle(document.documentElement).fontSize)") == 20
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         for address in ("/", "/cases", f"/cases/{asked}", "/inbox", "/account/", "/items/residence-permit"):
             page.goto(address)
             assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], address

@@ -16,6 +16,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     needs_chromium,
     press,
     sign_in,
+    sign_in_unseen,
     submit,
     visiting,
 )
@@ -48,8 +49,7 @@ def test_a_search_that_is_not_sure_leads_to_a_question_with_its_words(browser, b
 def test_a_mother_learns_which_child_has_applied_for_her(browser, base, platform, people):  # noqa: F811
     with visiting(browser, base, scripts=False) as mother, visiting(browser, base, scripts=False) as child:
         for page, username in ((mother, MOTHER), (child, CHILD)):
-            page.goto("/login/start?next=/account/mandates")
-            sign_in(page, username)
+            sign_in_unseen(page, username)
         mother.goto("/account/mandates/new")
         mother.locator("#agent").fill(CHILD)
         mother.locator("#about").select_option(f"item:{ITEM}")

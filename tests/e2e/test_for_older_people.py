@@ -15,7 +15,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     needs_chromium,
     press,
     say,
-    sign_in,
+    sign_in_unseen,
     speak,
     visiting,
 )
@@ -58,8 +58,7 @@ def test_everything_on_a_phone_is_as_high_as_a_finger(browser, base, people):  #
                     low.update(page.evaluate(TOO_LOW, FINGER))
 
         look(*FOR_EVERYBODY)
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         begin(page)
         look(*WITH_AN_ACCOUNT, f"/cases/{number}", page.url)
     assert "\n".join(sorted(low)) == ""
@@ -75,8 +74,7 @@ def test_after_an_error_the_reader_is_at_the_list_of_errors(browser, base, scrip
 
 def test_after_an_upload_the_reader_is_at_the_document_by_its_name(browser, base, tmp_path):  # noqa: F811
     with visiting(browser, base) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         begin(page)
         press(page, "draft.save")
         page.goto(f"{page.url.partition('?')[0]}/check")

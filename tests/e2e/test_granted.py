@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
@@ -16,7 +15,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     follow,
     needs_chromium,
     require_for_everybody,
-    sign_in,
+    sign_in_unseen,
     visiting,
     ways,
 )
@@ -35,10 +34,7 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
         sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan())}}
         citizen.post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
     with visiting(browser, base, language, scripts=scripts) as officer:
-        if scripts:
-            officer.add_init_script(AXE_SCRIPT)
-        officer.goto("/login/start")
-        sign_in(officer, OFFICER)
+        sign_in_unseen(officer, OFFICER)
         officer.goto(f"/cases/{number}")
         amount, approve = officer.locator("[name='granted.amount']"), "button[name=next][value=accept_and_approve]"
         amount.fill("about 6,000")
@@ -60,7 +56,6 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
     assert "5871.30" in text
     assert details["granted"]["notice_number"] in text
     with visiting(browser, base, language, scripts=scripts) as holder:
-        holder.goto("/login/start")
-        sign_in(holder, "citizen")
+        sign_in_unseen(holder, "citizen")
         holder.goto(f"/certificates/{details['number']}")
         expect(holder.locator("#shown")).to_contain_text("5871.30")

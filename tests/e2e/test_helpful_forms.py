@@ -17,8 +17,8 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     follow,
     needs_chromium,
     open_answers,
+    open_signed_in,
     press,
-    sign_in,
     visiting,
     ways,
     words_of,
@@ -42,8 +42,7 @@ def test_a_father_knows_at_once_that_his_own_name_is_needed(browser, base, peopl
     draft = mine.post("/api/v1/drafts", json={"item": BIRTH, "form": {}}).raise_for_status().json()["id"]
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
-        page.goto(f"/drafts/{draft}/questions/{PARENTS}")
-        sign_in(page, "citizen2")
+        open_signed_in(page, f"/drafts/{draft}/questions/{PARENTS}", "citizen2")
         say = words_of(page)
         for field in ("father_name", "father_id_number"):
             # nobody reads "optional" at a question that one of the answers makes necessary

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from gateway.languages import CATALOGUES
-from tests.e2e.test_pages import base, browser, press, sign_in, visiting  # noqa: F401
+from tests.e2e.test_pages import base, browser, open_signed_in, press, sign_in_unseen, visiting  # noqa: F401
 from tests.people import People
 
 pytestmark = pytest.mark.slow
@@ -25,8 +25,7 @@ def is_news(message: Any) -> bool:
 
 def open_case(page: Page, number: str) -> None:
     """Open the page of a case, and wait until it has connected to the address from which it learns of changes."""
-    page.goto("/login/start")
-    sign_in(page)
+    sign_in_unseen(page)
     with page.expect_response(is_news):
         page.goto(f"/cases/{number}")
 
@@ -49,8 +48,7 @@ def test_whoever_reads_a_page_is_told_of_news_and_keeps_it(browser: Browser, bas
 def test_a_stream_ends_with_its_session(browser: Browser, base: str, people: People) -> None:  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        open_signed_in(page, "/login/start")
         cookies = {str(each.get("name")): str(each.get("value")) for each in page.context.cookies()}
         address = f"{base}/cases/{number}/news?seen=1"
         with httpx2.stream("GET", address, cookies=cookies, timeout=SECONDS) as stream:

@@ -6,7 +6,6 @@ import io
 import re
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from PIL import Image
 from playwright.sync_api import Page, expect
 
@@ -15,8 +14,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     require_for_everybody,
-    sign_in,
+    sign_in_unseen,
     visiting,
     ways,
     words_of,
@@ -60,10 +60,7 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
     wanted = ["approved"] * 6 + ["correction-requested"] * 3 + ["refused"]
     numbers = [file_case(people, PAPERS if each != "correction-requested" else PAPERS[:1]) for each in wanted]
     with visiting(browser, base, language, scripts=scripts) as officer:
-        if scripts:
-            officer.add_init_script(AXE_SCRIPT)
-        officer.goto("/login/start")
-        sign_in(officer, OFFICER)
+        open_signed_in(officer, "/login/start", OFFICER)
         follow(officer.locator(".oh-next button"))
         pages, clicks, typed = 1, 0, 0
         for number, decision in zip(numbers, wanted, strict=True):
@@ -100,10 +97,7 @@ def decide(officer: Page, action: str) -> None:
 def test_papers_are_turned_and_made_larger_where_they_stand(browser, base, people, language, scripts):  # noqa: F811
     number = file_case(people, pages=3)
     with visiting(browser, base, language, scripts=scripts) as officer:
-        if scripts:
-            officer.add_init_script(AXE_SCRIPT)
-        officer.goto("/login/start")
-        sign_in(officer, OFFICER)
+        sign_in_unseen(officer, OFFICER)
         officer.goto(f"/cases/{number}")
         paper = officer.locator("#document-operator-identity")
         if not scripts:
@@ -128,10 +122,7 @@ def test_papers_are_turned_and_made_larger_where_they_stand(browser, base, peopl
 def test_a_wrong_answer_is_asked_for_where_it_stands(browser, base, people, language, scripts):  # noqa: F811
     number = file_case(people)
     with visiting(browser, base, language, scripts=scripts) as officer:
-        if scripts:
-            officer.add_init_script(AXE_SCRIPT)
-        officer.goto("/login/start")
-        sign_in(officer, OFFICER)
+        sign_in_unseen(officer, OFFICER)
         officer.goto(f"/cases/{number}?shown=unassigned")
         decide(officer, "request_correction")
         expect(officer.get_by_role("alert")).to_contain_text(words_of(officer)("staff-case.nothing-asked"))
@@ -151,8 +142,7 @@ def test_a_wrong_answer_is_asked_for_where_it_stands(browser, base, people, lang
 def test_keys_lead_to_the_buttons_and_press_none(browser, base, people):  # noqa: F811
     number = file_case(people)
     with visiting(browser, base) as officer:
-        officer.goto("/login/start")
-        sign_in(officer, OFFICER)
+        sign_in_unseen(officer, OFFICER)
         officer.goto(f"/cases/{number}")
         for key, value in (("a", "accept_and_approve"), ("c", "request_correction")):
             officer.keyboard.press(key)
@@ -172,8 +162,7 @@ def test_keys_lead_to_the_buttons_and_press_none(browser, base, people):  # noqa
 def test_a_standard_text_goes_into_the_note(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=scripts) as officer:
-        officer.goto("/login/start")
-        sign_in(officer, "officer")
+        sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
         texts, note = officer.locator("#standard-text"), officer.locator("#note")
         text = texts.locator("option").nth(1).get_attribute("value")
@@ -191,8 +180,7 @@ def test_a_standard_text_goes_into_the_note(browser, base, people, scripts):  # 
 def test_arrow_keys_go_through_the_standard_texts_and_enter_takes_one(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base) as officer:
-        officer.goto("/login/start")
-        sign_in(officer, "officer")
+        sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
         texts, note = officer.locator("#standard-text"), officer.locator("#note")
         second = texts.locator("option").nth(2).get_attribute("value")

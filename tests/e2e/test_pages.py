@@ -2,7 +2,9 @@
 
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from http import HTTPStatus
 from io import BytesIO
+from urllib.parse import urlsplit
 
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT, AxeResults
@@ -17,6 +19,7 @@ from tests.processes import SLOW, wait_until
 
 NARROW, PHONE, WIDE = {"width": 320, "height": 640}, {"width": 390, "height": 844}, {"width": 1280, "height": 900}
 SECONDS = 15
+AS_PAGE = {"Accept": "text/html"}
 QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36"
 """The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
 once: `test_first_moment.py` has browsers for which a page must be visible first."""
@@ -86,6 +89,28 @@ def sign_in(page: Page, username: str = "citizen", password: str = PASSWORD) -> 
     page.locator("#username").fill(username)
     page.locator("#password").fill(password)
     follow(page.locator("form:has(#password) button"))
+
+
+def open_signed_in(page: Page, address: str, username: str = "citizen") -> None:
+    """Open an address that asks for a sign-in, and arrive as this person, with a new session. The browser does not show
+    the form, which takes longer than many a test: this is for tests that are not about signing in."""
+    page.goto(_send_password(page, address, username))
+
+
+def sign_in_unseen(page: Page, username: str = "citizen") -> None:
+    """Give the browser a new session of this person, and show no page."""
+    arrived = page.request.get(_send_password(page, "/login/start", username), headers=AS_PAGE)
+    assert arrived.ok, arrived.url
+
+
+def _send_password(page: Page, address: str, username: str) -> str:
+    """Send the form to which `address` leads, with the cookies of the browser. Return where the answer leads."""
+    form = page.request.get(address, headers=AS_PAGE)
+    assert urlsplit(form.url).path == "/login", f"{address} asks for no sign-in"
+    said = {"username": username, "password": PASSWORD}
+    answer = page.request.post(form.url, form=said, headers=AS_PAGE, max_redirects=0)
+    assert answer.status == HTTPStatus.SEE_OTHER, f"{username} is not let in: {answer.status}"
+    return answer.headers["location"]
 
 
 def follow(control: Locator) -> None:
@@ -242,8 +267,7 @@ def test_a_citizens_story(browser, base, people, scripts):
 @pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
 def test_a_citizen_withdraws_and_reads_about_it(browser, base, people, scripts):
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page, "citizen2")
+        sign_in_unseen(page, "citizen2")
         number = file_case(page, people.example(ITEM))
         press(page, "action.withdraw")
         press(page, "sure.withdraw-button")
@@ -385,8 +409,7 @@ def signed_in(browser, base) -> Iterator[dict[str, Page]]:
         for who, page in pages.items():
             page.add_init_script(AXE_SCRIPT)
             if who != "nobody":
-                page.goto("/login/start")
-                sign_in(page, who)
+                sign_in_unseen(page, who)
         yield pages
 
 
@@ -542,6 +565,9 @@ def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, peopl
 
 
 def require_for_everybody(page: Page, language: str) -> None:
+    # a browser that checks nearly every page gets axe with each of them, which is cheaper then
+    if page.evaluate("window.axe === undefined"):
+        page.evaluate(f"{AXE_SCRIPT}\n;undefined")
     # as narrow as a wide screen with a zoom of 400 %
     page.set_viewport_size(NARROW)
     assert page.evaluate("document.documentElement.scrollWidth") <= NARROW["width"]
@@ -559,8 +585,7 @@ def require_for_everybody(page: Page, language: str) -> None:
 def test_a_printed_case_holds_all_that_its_page_does(browser: Browser, base: str, people, scripts: bool) -> None:
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto(f"/cases/{number}")
         folded = page.locator("details:has(dl) .govuk-summary-list__key").all_text_contents()
         names = page.locator("#documents h3").all_text_contents()

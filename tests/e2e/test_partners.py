@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 from cli.demo import ITEM, SECRET
 from gateway.languages import CATALOGUES
 from services.identity.demo import ACCOUNTS, PARTICULARS
-from tests.e2e.test_pages import base, browser, needs_chromium, sign_in, visiting  # noqa: F401
+from tests.e2e.test_pages import base, browser, needs_chromium, sign_in_unseen, visiting  # noqa: F401
 
 CITIZEN = next(account for account in ACCOUNTS if account.username == "citizen")
 say = CATALOGUES["en"]
@@ -40,8 +40,7 @@ def file(bank: httpx2.Client) -> tuple[dict[str, str], str]:
 def test_the_customer_reads_who_has_filed_and_finds_the_case_by_the_banks_number(browser, base, bank):  # noqa: F811
     filed, reference = file(bank)
     with visiting(browser, base, "en", scripts=False) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto(f"/cases?q={reference}")
         page.locator(f"main a[href$='{filed['number']}']").first.click()
         expect(page.locator("main")).to_contain_text(say("one-case.by-partner", name="City Bank"))
@@ -53,8 +52,7 @@ def test_the_customer_reads_who_has_filed_and_finds_the_case_by_the_banks_number
 def test_an_officer_finds_the_case_by_the_banks_number(browser, base, bank):  # noqa: F811
     filed, reference = file(bank)
     with visiting(browser, base, "en", scripts=False) as page:
-        page.goto("/login/start")
-        sign_in(page, "officer")
+        sign_in_unseen(page, "officer")
         page.goto("/work/person")
         page.locator("#id_number").fill(reference.lower().replace("-", " "))
         page.get_by_role("button", name=say("person-cases.search")).click()

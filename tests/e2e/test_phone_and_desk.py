@@ -15,8 +15,8 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     require_for_everybody,
-    sign_in,
     visiting,
     ways,
     words_of,
@@ -71,8 +71,7 @@ def test_who_calls_is_answered_after_one_number_was_typed(browser, base, people,
 def test_a_clerk_answers_the_phone_from_the_first_page_of_the_counter(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base) as clerk:
-        clerk.goto("/hall/")
-        sign_in(clerk, "clerk")
+        open_signed_in(clerk, "/hall/", "clerk")
         way = CountedWay(clerk)
         way.type(clerk.locator("#id_number"), number)
         way.enter()

@@ -14,6 +14,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     expect_history,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     require_for_everybody,
     say,
@@ -92,8 +93,7 @@ def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
         press(kiosk, "kiosk.by-qr")
         require_for_everybody(kiosk, language)
         code = kiosk.locator(".oh-user-code").inner_text()
-        hall.goto("/hall/")
-        sign_in(hall, "clerk")
+        open_signed_in(hall, "/hall/", "clerk")
         require_for_everybody(hall, language)
         hall.goto("/device")
         require_for_everybody(hall, language)

@@ -15,7 +15,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     needs_chromium,
     press,
     say,
-    sign_in,
+    sign_in_unseen,
     visiting,
     words_of,
 )
@@ -44,8 +44,7 @@ def test_pictures_of_any_rating_reach_the_department(browser, base, people, scri
     number = people.file().json()["number"]
     people.close(number)
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto(f"/cases/{number}/{rated}")
         page.locator("#pictures").set_input_files([photo("red"), photo("blue")])
         press(page, "rating.submit")
@@ -57,8 +56,7 @@ def test_pictures_of_any_rating_reach_the_department(browser, base, people, scri
         page.goto(f"/cases/{number}/encounters")
         assert sizes_of_pictures(page, "main") == [SIZE, SIZE]
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page, "officer")
+        sign_in_unseen(page, "officer")
         page.goto(f"/cases/{number}")
         follow(page.get_by_role("link", name=say("rating.all-of-case")))
         assert sizes_of_pictures(page, "main") == [SIZE, SIZE]
@@ -69,8 +67,7 @@ def test_our_own_words_open_the_choice_of_pictures(browser, base, people, script
     number = people.file().json()["number"]
     people.close(number)
     with visiting(browser, base, "zh-Hans", scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         for address in (f"/cases/{number}/rating", "/messages/new"):
             page.goto(address)
             # the browser's control says "Choose files" in the language of the device. Without scripts, only it can say

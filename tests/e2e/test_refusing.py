@@ -1,7 +1,6 @@
 """An officer refuses a case with the pages: the applicant reads the reason that the officer has written for it."""
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
@@ -11,7 +10,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     needs_chromium,
     press,
     require_for_everybody,
-    sign_in,
+    sign_in_unseen,
     visiting,
     ways,
     words_of,
@@ -27,10 +26,7 @@ def test_an_approvals_note_never_refuses_a_case(browser, base, people, language,
     number = people.file().json()["number"]
     people.act("clerk", number, "accept").raise_for_status()
     with visiting(browser, base, language, scripts=scripts) as officer:
-        if scripts:
-            officer.add_init_script(AXE_SCRIPT)
-        officer.goto("/login/start")
-        sign_in(officer, "officer")
+        sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
         officer.locator("#note").fill("同意")
         refuse = officer.locator("button[name=next][value=refuse]")
@@ -60,8 +56,7 @@ def test_approving_takes_one_press(browser, base, people):  # noqa: F811
     number = people.file_with_photo()
     people.act("clerk", number, "accept").raise_for_status()
     with visiting(browser, base) as officer:
-        officer.goto("/login/start")
-        sign_in(officer, "officer")
+        sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
         follow(officer.locator("button[name=next][value=accept_and_approve]"))
     assert people.history(number)[-1]["event"] == "case.closed"

@@ -16,7 +16,7 @@ from gateway.languages import CATALOGUES
 from onehall.local.platform import Platform
 from onehall.local.seal_authority import ROOT
 from tests.documents import checked
-from tests.e2e.test_pages import base, browser, follow, sign_in, visiting  # noqa: F401 - two are fixtures
+from tests.e2e.test_pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - two are fixtures
 from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.processes import SLOW, Failpoint, running, wait_until
@@ -53,8 +53,7 @@ def test_a_citizen_gets_a_document_that_counts_everywhere(
 ) -> None:
     number = approved(people)
     with visiting(browser, base, "zh-Hans") as page:
-        page.goto(f"/login/start?next=/cases/{number}/result")
-        sign_in(page)
+        open_signed_in(page, f"/login/start?next=/cases/{number}/result")
         assert CATALOGUES["zh-Hans"]("result.seal-awaited") in page.inner_text("main")
         document = sealed(people, number)
         page.reload()

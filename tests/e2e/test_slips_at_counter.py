@@ -14,7 +14,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     follow,
     needs_chromium,
     require_for_everybody,
-    sign_in,
+    sign_in_unseen,
     visiting,
     ways,
     words_of,
@@ -83,8 +83,7 @@ def test_a_file_moves_to_the_right_document(browser, base, people, language, scr
     sent = {"data": {"document": "identity-card"}, "files": {"file": ("contract.pdf", PDF)}}
     file = citizen.post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status().json()["id"]
     with visiting(browser, base, language, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page, "officer")
+        sign_in_unseen(page, "officer")
         page.goto(f"/cases/{number}")
         page.locator("#document-identity-card .oh-move summary").click()
         follow(page.locator(f"button[name=_move][value='{file} ground-proof']"))

@@ -7,7 +7,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
-    sign_in,
+    sign_in_unseen,
     visiting,
 )
 
@@ -17,8 +17,7 @@ pytestmark = [needs_chromium, pytest.mark.slow]
 @pytest.mark.parametrize(("username", "begins"), [("clerk", "/hall/"), ("supervisor", "/work")])
 def test_each_answer_leads_to_its_page(browser, base, username, begins):  # noqa: F811
     with visiting(browser, base, "en") as page:
-        page.goto("/login/start")
-        sign_in(page, username)
+        sign_in_unseen(page, username)
         page.goto(begins)
         follow(page.get_by_role("link", name="Staff guide"))
         answers = page.locator(".oh-card details")

@@ -14,7 +14,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     follow,
     needs_chromium,
     press,
-    sign_in,
+    sign_in_unseen,
     visiting,
     ways,
     words_of,
@@ -37,8 +37,7 @@ def test_the_search_is_under_the_greeting_and_each_case_is_one_line(browser, bas
         people.file().raise_for_status()
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto("/")
         assert top_of(page, "#q") < PHONE["height"] / 2
         rows = page.locator("#under-way + .oh-rows .oh-row")
@@ -51,8 +50,7 @@ def test_the_search_is_under_the_greeting_and_each_case_is_one_line(browser, bas
 @ways
 def test_certificates_come_first_in_ones_account(browser, base, language, scripts):  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto("/account/")
         assert page.locator("main .oh-row a").first.get_attribute("href") == "/certificates"
         assert page.locator("main h2").count() >= 4
@@ -62,8 +60,7 @@ def test_certificates_come_first_in_ones_account(browser, base, language, script
 def test_a_refund_takes_two_pages_like_a_permit(browser, base, people, language, scripts):  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         # the identity of whoever asks for money must have been checked
         if page.goto("/account/assurance") and page.locator("#number").count():
             page.locator("details:has(#number) summary").click()
@@ -87,8 +84,7 @@ def test_the_rating_stands_apart_from_what_happened_to_the_application(browser, 
     people.rate(number, 5).raise_for_status()
     wait_until("its history says so", lambda: "case.rated" in [entry["event"] for entry in people.history(number)])
     with visiting(browser, base) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto(f"/cases/{number}")
         rated = words_of(page).word("happened", "case.rated")
         expect(page.locator("#rating .oh-timeline__event", has_text=rated)).to_have_count(1)
@@ -100,8 +96,7 @@ def test_the_access_log_names_the_service_and_one_look_once(browser, base, peopl
     for part in ("", "/history"):
         people.sign_in("officer").get(f"/api/v1/cases/{number}{part}").raise_for_status()
     with visiting(browser, base) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
 
         def looks():
             page.goto(f"/account/access-log?number={number}")
@@ -115,8 +110,7 @@ def test_the_access_log_names_the_service_and_one_look_once(browser, base, peopl
 def test_a_phone_offers_no_code_that_it_would_have_to_scan_itself(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base) as page:
-        page.goto("/login/start")
-        sign_in(page)
+        sign_in_unseen(page)
         page.goto(f"/cases/{number}")
         page.locator("details:has(#progress) summary").click()
         expect(page.locator("#progress .oh-qr")).to_be_visible()

@@ -14,7 +14,7 @@ from tests.e2e.test_pages import (
     base,  # noqa: F401
     browser,  # noqa: F401
     needs_chromium,
-    sign_in,
+    open_signed_in,
     visiting,
     ways,
 )
@@ -77,8 +77,7 @@ def test_the_inbox_has_one_thread_a_matter_and_says_by_when(browser, base, peopl
     due = people.sign_in("citizen").get(f"/api/v1/cases/{asked}").json()["answer_by"]
     with visiting(browser, base, "zh-Hans") as page:
         page.set_viewport_size(PHONE)
-        page.goto("/login/start")
-        sign_in(page)
+        open_signed_in(page, "/login/start")
         count = page.locator('nav a[href="/inbox"] .oh-count')
 
         def is_counted():

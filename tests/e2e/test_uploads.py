@@ -15,10 +15,10 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     expect_history,
     follow,
+    open_signed_in,
     press,
     require_for_everybody,
     say,
-    sign_in,
     speak,
     visiting,
 )
@@ -46,8 +46,7 @@ def draft(people):
 @contextmanager
 def on_the_page(browser, base, draft, language="en"):  # noqa: F811
     with visiting(browser, base, language) as page:
-        page.goto(f"{draft}/check")
-        sign_in(page)
+        open_signed_in(page, f"{draft}/check")
         page.locator(BOX).wait_for(timeout=SLOW)
         page.set_default_timeout(SLOW)
         yield page
@@ -151,8 +150,7 @@ def test_what_is_wrong_with_a_file_is_said_at_its_document(browser, base, draft)
 def test_a_file_for_a_case_that_has_ended_meanwhile_is_refused_at_once(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base) as page:
-        page.goto(f"/cases/{number}")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{number}")
         page.locator(BOX).wait_for()
         people.act("citizen", number, "withdraw").raise_for_status()
         choose(page)
@@ -165,8 +163,7 @@ def test_a_joint_cases_page_says_no_more_that_documents_are_missing(browser, bas
     body = {"item": "birth", "form": people.example("birth")}
     filed = people.sign_in("citizen").post("/api/v1/joint-cases", json=body).raise_for_status().json()
     with visiting(browser, base) as page:
-        page.goto(f"/joint/{filed['number']}")
-        sign_in(page)
+        open_signed_in(page, f"/joint/{filed['number']}")
         told, missing = page.get_by_text(say("document.still-missing")), page.locator("#documents .govuk-tag--orange")
         expect(told).to_be_visible()
         while left := missing.count():
@@ -201,8 +198,7 @@ def test_a_paper_that_was_asked_for_is_brought_where_the_correction_is_sent(brow
     asked = {"note": "blurred", "missing": [{"document": "identity-card"}]}
     people.act("officer", number, "request_correction", **asked).raise_for_status()
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/cases/{number}/correct")
-        sign_in(page)
+        open_signed_in(page, f"/cases/{number}/correct")
         expect(page.locator("[data-document]")).to_have_count(1)
         box = page.locator("#document-identity-card")
         page.get_by_text(say("correct.answers")).click()
@@ -221,8 +217,7 @@ def test_without_scripts_files_are_handed_in_and_taken_back(browser, base, peopl
     citizen = people.sign_in("citizen")
     made = citizen.post("/api/v1/drafts", json={"item": item, "form": people.example(item)}).raise_for_status().json()
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"/drafts/{made['id']}/check")
-        sign_in(page)
+        open_signed_in(page, f"/drafts/{made['id']}/check")
         first = page.locator("[data-document]").first
         first.locator(CHOOSE).set_input_files({"name": "scan.pdf", "mimeType": "", "buffer": PDF})
         follow(first.locator("form[enctype] button"))
@@ -239,8 +234,7 @@ def test_what_is_ticked_on_the_last_page_stays_so_while_an_answer_is_changed(bro
     citizen = people.sign_in("citizen")
     made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status().json()
     with visiting(browser, base, scripts=scripts) as page:
-        page.goto(f"/drafts/{made['id']}/check")
-        sign_in(page)
+        open_signed_in(page, f"/drafts/{made['id']}/check")
         ticks = page.locator("[name=_consent], [name=_declare]")
         assert ticks.count()
         for tick in ticks.all():

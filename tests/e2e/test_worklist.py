@@ -6,7 +6,6 @@ import uuid
 from contextlib import contextmanager
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from cli.demo import PASSWORD
@@ -16,7 +15,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
-    sign_in,
+    sign_in_unseen,
     visiting,
 )
 
@@ -26,10 +25,7 @@ pytestmark = [needs_chromium, pytest.mark.slow]
 @contextmanager
 def working(browser, base, username, language="en", **options):  # noqa: F811
     with visiting(browser, base, language, **options) as page:
-        if options.get("scripts", True):
-            page.add_init_script(AXE_SCRIPT)
-        page.goto("/login/start")
-        sign_in(page, username)
+        sign_in_unseen(page, username)
         page.goto("/work")
         yield page
 
