@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from datetime import date
+from functools import partial
 from statistics import median
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
@@ -60,7 +61,12 @@ class Visitor:
 
     def sign_in(self, username: str = "citizen") -> float:
         """Sign in with the password. Return how many seconds the person has waited after the last press."""
-        page = self.follow(self.browser.get("/login/start?next=/account/"))
+        return self.send_password(self.open_form(), username)
+
+    def open_form(self) -> httpx2.Response:
+        return self.follow(self.browser.get("/login/start?next=/account/"))
+
+    def send_password(self, page: httpx2.Response, username: str = "citizen") -> float:
         began = time.monotonic()
         there = self.follow(self.browser.post(str(page.url), data={"username": username, "password": PASSWORD}))
         assert there.url.path == "/account/"
@@ -91,17 +97,23 @@ def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, netw
     login.hangs = threading.Event()
     visitors = [Visitor(issuer, network) for _ in range(WAITING)]
 
-    def come_back(visitor: Visitor) -> httpx2.Response:
+    def go_there(visitor: Visitor) -> Callable[[], httpx2.Response]:
+        """Press the login's button. Return the function by which the visitor comes back."""
         there = visitor.browser.get(f"/login/with/{name}?next=/account/").headers["location"]
         (state,) = parse_qs(urlsplit(there).query)["state"]
-        return visitor.browser.get(f"/login/from/{name}", params={"state": state, "code": secrets.token_hex(4)})
+        return partial(
+            visitor.browser.get, f"/login/from/{name}", params={"state": state, "code": secrets.token_hex(4)}
+        )
 
     try:
         # the first sign-in of a process loads what it needs
         Visitor(issuer, network).sign_in()
-        with at_once([lambda each=each: come_back(each) for each in visitors]) as coming:
+        # visitors give up after seven seconds, also on a slow machine. So do beforehand all that need not be done then
+        other = Visitor(issuer, network)
+        form = other.open_form()
+        with at_once([go_there(each) for each in visitors]) as coming:
             wait_until("all wait there", lambda: login.tokens == WAITING, SLOW)
-            Visitor(issuer, network).sign_in()
+            other.send_password(form)
             # if a service waited with them, the sign-in could have gone on only after some of them had given up
             assert not any(each.done() for each in coming)
         # on a busy machine, the gateway may be the first to give up
