@@ -240,6 +240,8 @@ def test_every_page_is_large_and_for_everybody(
         press(page, "kiosk.sign-in")
         require_large(page, language, screen)
         for address in ("/kiosk/", f"/kiosk/cases/{number}", "/kiosk/idle"):
+            # leave the page first, or its script sets the cookie again, and the question is not shown
+            page.goto("about:blank")
             page.context.clear_cookies(name="onehall_kiosk_counts")
             page.goto(address)
             require_large(page, language, screen)
