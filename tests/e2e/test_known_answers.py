@@ -7,21 +7,22 @@ from contextlib import closing
 
 from cli.demo import PASSWORD
 from cli.oidc import sign_in
-from services.identity.demo import ACCOUNTS, PARTICULARS
+from services.identity.demo import ACCOUNTS
+from tests.e2e.test_kiosk import person  # noqa: F401 (a fixture)
 from tests.e2e.test_sign_in import RP_TEST
 
 ITEM = "residence-permit"
 KNOWN = f"/api/v1/items/{ITEM}/known-answers"
 CITIZEN = "citizen2"
 NAME = next(account.name for account in ACCOUNTS if account.username == CITIZEN)
-NUMBER, PHONE = PARTICULARS[CITIZEN].id_number, PARTICULARS[CITIZEN].phone.removeprefix("+86")
 HOME = "四川省广安市广安区北街5号"
 
 
-def test_a_draft_begins_with_what_is_known_and_says_from_where(people) -> None:
-    citizen = people.sign_in(CITIZEN)
-    own = {"full_name": NAME, "id_number": NUMBER, "telephone": PHONE}
-    people.file(CITIZEN, ITEM, form=people.example(ITEM) | own | {"current_address": HOME}).raise_for_status()
+def test_a_draft_begins_with_what_is_known_and_says_from_where(people, person) -> None:  # noqa: F811
+    # a new person, because other tests leave addresses and certificates of the demo's people, which come first
+    citizen = people.sign_in(person.username)
+    own = {"full_name": "陈晓明", "id_number": person.id_number, "telephone": person.phone.removeprefix("+86")}
+    people.file(person.username, ITEM, form=people.example(ITEM) | own | {"current_address": HOME}).raise_for_status()
     known = citizen.get(KNOWN).raise_for_status().json()
     assert known["answers"].items() >= (own | {"id_document": "id_number", "current_address": HOME}).items()
     assert known["sources"].items() >= dict.fromkeys(own, "account").items()
@@ -36,7 +37,7 @@ def test_a_draft_begins_with_what_is_known_and_says_from_where(people) -> None:
     required = citizen.get(f"/api/v1/items/{ITEM}").json()["form"]["required"]
     assert set(required) <= draft["form"].keys()
 
-    changed = {"base": draft["revision"], "changes": {"telephone": "13900000000", "full_name": NAME}}
+    changed = {"base": draft["revision"], "changes": {"telephone": "13900000000", "full_name": own["full_name"]}}
     sources = citizen.patch(address, json=changed).raise_for_status().json()["sources"]
     assert "telephone" not in sources
     assert sources["full_name"] == "account"
