@@ -441,7 +441,7 @@ def copy(tmp_path: Path) -> Path:
     for folder in ("deploy/compose", "deploy/grafana", "deploy/k8s", "deploy/prometheus"):
         shutil.copytree(ROOT / folder, tmp_path / folder)
     for package in prometheus.CODE:
-        # thousands of files, which no test changes
+        # link to the code, because it has thousands of files and no test changes them
         (tmp_path / package).symlink_to(ROOT / package)
     return tmp_path
 

@@ -234,7 +234,7 @@ def test_every_page_is_large_and_for_everybody(
         press(page, "kiosk.send-code")
         require_large(page, language, screen)
         tap(page, code_for(platform, person.phone))
-        # not earlier: after the message about the filing, the provider sends no code to this phone for half a minute
+        # file only now. After the message about a filing, the provider sends no code to this phone for half a minute
         number = people.file(person.username).json()["number"]
         tap(page, person.id_number[-6:])
         press(page, "kiosk.sign-in")
