@@ -53,6 +53,16 @@ TYPED_HERE = """() => new Promise(resolve => {
         };
     };
 })"""
+KNOWS_WHO = """() => new Promise(resolve => {
+    indexedDB.open("onehall-app", 1).onsuccess = ({ target: { result: database } }) => {
+        database.transaction("facts").objectStore("facts").get("account").onsuccess = ({ target }) => {
+            database.close();
+            resolve(target.result === document.getElementById("device").dataset.account);
+        };
+    };
+})"""
+NO_WORKER_COMES = "navigator.serviceWorker.register = () => new Promise(() => {})"
+"""On a bad network, the browser may take minutes to look for a newer worker."""
 
 
 @pytest.fixture
@@ -71,6 +81,8 @@ def open_item(page: Page, username: str) -> None:
     sign_in(page, username)
     page.goto(ITEM)
     wait_until("the form is kept", lambda: page.evaluate(KEPT_FORMS))
+    # the form may be there from the person before
+    wait_until("the phone knows who has it", lambda: page.evaluate(KNOWS_WHO))
 
 
 def type_without_network(page: Page, address: str) -> None:
@@ -262,6 +274,7 @@ def test_two_devices_that_answer_the_same_question_are_both_heard(phone, people,
 def test_another_account_neither_sees_nor_sends_it(phone, people):
     open_item(phone, "citizen2")
     type_without_network(phone, NEVER_SENT)
+    phone.add_init_script(NO_WORKER_COMES)
     # the session runs out, and somebody else takes the phone
     phone.context.clear_cookies(name=re.compile("onehall_(app|session)"))
     phone.context.set_offline(False)

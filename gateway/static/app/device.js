@@ -52,10 +52,11 @@ export const keepCertificate = async (certificate) =>
   saveCertificates([certificate, ...(await otherCertificates(certificate.number))]);
 export const dropCertificate = async (number) => saveCertificates(await otherCertificates(number));
 
-export const noteAccount = async (account) => {
-  if (account !== await lastAccount()) await saveCertificates([]);
-  await within("facts", "readwrite", (facts) => facts.put(account, "account"));
-};
+// one transaction, since the page may be left at any moment
+export const noteAccount = (account) => within("facts", "readwrite", (facts) => {
+  facts.get("account").onsuccess = ({ target }) => { if (target.result !== account) facts.put([], CERTIFICATES); };
+  return facts.put(account, "account");
+});
 
 // the device creates the id of a draft. Some browsers that can run the app do not have `crypto.randomUUID`
 export const newId = () => "10000000-1000-4000-8000-100000000000".replace(/[018]/g, (digit) =>

@@ -63,22 +63,28 @@ signOut?.addEventListener("submit", async (event) => {
 
 sendOnlyWithNetwork(document.querySelector("script[data-not-sent]").dataset.notSent);
 
-const begin = async () => {
-  offerToInstall();
+const prepareWorker = async () => {
   await navigator.serviceWorker?.register("/app/worker.js", { scope: "/app/" }).catch(() => {});
   // a page that was not fetched is fetched with the next page
   await speak(document.documentElement.lang).catch(() => {});
-  if (account) {
-    // the gateway has answered, so it also has the answers that were sent with the former page
-    noteAnswers(null);
-    await noteAccount(account);
-    const putBack = form && await watch(form, account, told.dataset.kept);
-    await sendWhatWaits(putBack);
-    await putBack?.();
-    const item = location.pathname.match(/^\/app\/items\/([\w-]+)/)?.[1];
-    await navigator.serviceWorker?.ready;
-    if (item) await keepForm(item, document.documentElement.lang);
-  }
+};
+
+const begin = async () => {
+  offerToInstall();
+  // on a bad network this takes minutes. Meanwhile the device must know who has it, and keep what they type
+  const prepared = prepareWorker();
+  if (!account) return;
+  // the gateway has answered, so it also has the answers that were sent with the former page
+  noteAnswers(null);
+  await noteAccount(account);
+  const putBack = form && await watch(form, account, told.dataset.kept);
+  await sendWhatWaits(putBack);
+  await putBack?.();
+  const item = location.pathname.match(/^\/app\/items\/([\w-]+)/)?.[1];
+  if (!item) return;
+  await prepared;
+  await navigator.serviceWorker?.ready;
+  await keepForm(item, document.documentElement.lang);
 };
 
 void begin();
