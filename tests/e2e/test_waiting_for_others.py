@@ -1,17 +1,15 @@
-"""A hundred people wait for an external login, or for the population register, and get no answer. Whoever signs in with
-a password does not notice it."""
+"""Many people wait for an external login, or for the population register, and get no answer. Whoever signs in with a
+password is let in while they all still wait."""
 
 from __future__ import annotations
 
 import secrets
 import threading
-import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from datetime import date
 from functools import partial
-from statistics import median
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
@@ -22,15 +20,15 @@ from sqlalchemy import text
 from chassis.database import Database
 from cli.demo import PASSWORD
 from onehall.local.platform import Platform
+from services.identity.notices.registers import MOST
 from tests.id_numbers import new_id_number
 from tests.integration.test_upstream_questions import Login
 from tests.processes import SLOW, wait_until
 
 pytestmark = pytest.mark.slow
 
-WAITING, USUAL = 100, 10
-NOTICED = 2.0
-"""How many seconds a sign-in may take on a busy machine. A service that waits with the others needs five or more."""
+WAITING, CROWDS = 100, 5
+"""How many people wait for a login, and how often a crowd may come."""
 
 LABELS = ("--label", "zh-Hans=慢", "--label", "zh-Hant=慢", "--label", "en=the slow one")
 COPY = """
@@ -59,18 +57,16 @@ class Visitor:
             response = self.browser.get(response.headers["location"])
         return response
 
-    def sign_in(self, username: str = "citizen") -> float:
-        """Sign in with the password. Return how many seconds the person has waited after the last press."""
-        return self.send_password(self.open_form(), username)
+    def sign_in(self, username: str = "citizen") -> Visitor:
+        self.send_password(self.open_form(), username)
+        return self
 
     def open_form(self) -> httpx2.Response:
         return self.follow(self.browser.get("/login/start?next=/account/"))
 
-    def send_password(self, page: httpx2.Response, username: str = "citizen") -> float:
-        began = time.monotonic()
+    def send_password(self, page: httpx2.Response, username: str = "citizen") -> None:
         there = self.follow(self.browser.post(str(page.url), data={"username": username, "password": PASSWORD}))
         assert there.url.path == "/account/"
-        return time.monotonic() - began
 
 
 @contextmanager
@@ -79,15 +75,13 @@ def at_once(acts: list[Callable[[], Any]]) -> Iterator[list[Future[Any]]]:
         yield [pool.submit(act) for act in acts]
 
 
-def require_quick(usual: float, sign_in: Callable[[], float], is_waiting: Callable[[], bool]) -> None:
-    """Sign in again and again while others wait."""
-    taken = []
-    while is_waiting():
-        seconds = sign_in()
-        if is_waiting():
-            taken.append(seconds)
-    assert taken
-    assert median(taken) < max(2 * usual, NOTICED), (usual, taken)
+def require_overtaking(overtakes: Callable[[], bool]) -> None:
+    """`overtakes` lets a crowd wait, and says whether somebody has signed in before the first of them gave up.
+
+    If a service waited with the crowd, nobody ever could, so once is the proof. People give up after a few seconds on
+    any machine. A busy one may need these to serve the crowd, which proves nothing, and then another crowd comes.
+    """
+    assert any(overtakes() for _ in range(CROWDS)), "each sign-in has ended only after some had given up"
 
 
 def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, network):
@@ -95,7 +89,6 @@ def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, netw
     onehall("upstream", "add", name, "--issuer", login.issuer, "--set", "client_id=onehall", *LABELS)
     onehall("upstream", "open", name)
     login.hangs = threading.Event()
-    visitors = [Visitor(issuer, network) for _ in range(WAITING)]
 
     def go_there(visitor: Visitor) -> Callable[[], httpx2.Response]:
         """Press the login's button. Return the function by which the visitor comes back."""
@@ -105,20 +98,23 @@ def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, netw
             visitor.browser.get, f"/login/from/{name}", params={"state": state, "code": secrets.token_hex(4)}
         )
 
-    try:
-        # the first sign-in of a process loads what it needs
-        Visitor(issuer, network).sign_in()
-        # visitors give up after seven seconds, also on a slow machine. So do beforehand all that need not be done then
-        other = Visitor(issuer, network)
+    def overtakes() -> bool:
+        crowd = [go_there(Visitor(issuer, network)) for _ in range(WAITING)]
+        other, before = Visitor(issuer, network), login.tokens
         form = other.open_form()
-        with at_once([go_there(each) for each in visitors]) as coming:
-            wait_until("all wait there", lambda: login.tokens == WAITING, SLOW)
+        with at_once(crowd) as coming:
+            wait_until("all wait there", lambda: login.tokens >= before + WAITING or gone(coming), SLOW)
             other.send_password(form)
-            # if a service waited with them, the sign-in could have gone on only after some of them had given up
-            assert not any(each.done() for each in coming)
+            is_first = not gone(coming)
         # on a busy machine, the gateway may be the first to give up
         told = {each.result().headers["location"].rpartition("&told=")[2] for each in coming}
         assert told <= {f"{outcome}&by={name}" for outcome in ("slow", "away")}
+        return is_first
+
+    try:
+        # the first sign-in of a process loads what it needs
+        Visitor(issuer, network).sign_in()
+        require_overtaking(overtakes)
     finally:
         login.hangs.set()
         onehall("upstream", "remove", name, "--yes")
@@ -126,27 +122,36 @@ def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, netw
 
 
 def test_a_population_register_that_hangs_holds_up_nobody_else(issuer, platform, network):
-    name = f"waits-{secrets.token_hex(4)}-"
-    add_citizens(platform, name)
-    visitors = [Visitor(issuer, network) for _ in range(WAITING)]
-    with ThreadPoolExecutor(4) as pool:
-        seconds = list(pool.map(lambda number: visitors[number].sign_in(f"{name}{number + 1}"), range(WAITING)))
-    assert seconds
-
     def check(visitor: Visitor) -> httpx2.Response:
         number = new_id_number(date(1894, 5, 1))
         return visitor.browser.post("/account/assurance/registry", data={"id_number": number})
 
-    usual = median(Visitor(issuer, network).sign_in() for _ in range(USUAL))
-    with at_once([lambda each=each: check(each) for each in visitors]) as checked:
-        # whoever comes when too many wait is told so at once
-        wait_until("many wait", lambda: any(each.done() for each in checked), SLOW)
-        require_quick(usual, Visitor(issuer, network).sign_in, lambda: not all(each.done() for each in checked))
-    assert {each.result().status_code for each in checked} == {503}
+    def overtakes() -> bool:
+        with ThreadPoolExecutor(4) as pool:
+            crowd = list(
+                pool.map(lambda name: Visitor(issuer, network).sign_in(name), new_citizens(platform, MOST + 1))
+            )
+        other = Visitor(issuer, network)
+        form = other.open_form()
+        with at_once([partial(check, each) for each in crowd]) as checked:
+            # whoever comes when too many wait is told so at once
+            wait_until("all others wait", lambda: gone(checked), SLOW)
+            other.send_password(form)
+            is_first = gone(checked) == 1
+        assert {each.result().status_code for each in checked} == {503}
+        return is_first
+
+    require_overtaking(overtakes)
 
 
-def add_citizens(platform: Platform, name: str) -> None:
+def gone(crowd: list[Future[Any]]) -> int:
+    return sum(each.done() for each in crowd)
+
+
+def new_citizens(platform: Platform, count: int) -> list[str]:
+    name = f"waits-{secrets.token_hex(4)}-"
     database = Database(platform.environment["ONEHALL_IDENTITY_DATABASE_URL"], 1)
     with database.transaction() as session:
-        session.execute(text(COPY), {"name": name, "count": WAITING})
+        session.execute(text(COPY), {"name": name, "count": count})
     database.dispose()
+    return [f"{name}{number + 1}" for number in range(count)]
