@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -63,6 +64,8 @@ KNOWS_WHO = """() => new Promise(resolve => {
 })"""
 NO_WORKER_COMES = "navigator.serviceWorker.register = () => new Promise(() => {})"
 """On a bad network, the browser may take minutes to look for a newer worker."""
+OF_KEPT_PAGES = 'script[src$="/app/offline.js"], script[src$="/app/form.js"]'
+"""The scripts that only the pages for people without a network have."""
 
 
 @pytest.fixture
@@ -90,6 +93,21 @@ def type_without_network(page: Page, address: str) -> None:
     page.goto(f"{ITEM}/apply")
     page.locator("#current_address").fill(address)
     expect(page.locator("#kept")).to_have_text(say("app.kept"))
+
+
+def come_online(phone: Page, address: str | None = None) -> None:
+    """Let the phone have a network again, and load this address or the present page from the gateway. A busy browser
+    needs a moment to notice the network, and shows a kept page until then."""
+    phone.context.set_offline(False)
+
+    def is_online() -> bool:
+        if address:
+            phone.goto(address)
+        else:
+            phone.reload()
+        return not phone.locator(OF_KEPT_PAGES).count()
+
+    wait_until("the browser has noticed the network", is_online)
 
 
 def drafts_of(people, username: str) -> list[str]:
@@ -122,8 +140,7 @@ def test_a_form_begun_without_a_network_is_there_once_when_it_is_back(phone, peo
     follow(phone.locator("[data-begun] a"))
     expect(phone.locator("#current_address")).to_have_value(ADDRESS)
     phone.goto("/app/cases")
-    phone.context.set_offline(False)
-    phone.reload()
+    come_online(phone)
     expect(phone.locator("#device")).to_contain_text(say("app.sent"))
     assert phone.evaluate(TYPED_HERE) == []
     phone.reload()
@@ -153,8 +170,7 @@ def test_the_page_of_a_draft_that_loses_its_network_loses_nothing(phone, people)
     phone.locator("form#application button").first.click()
     expect(phone.locator("#draft-status")).to_have_text(say("app.kept"))
     phone.goto("/app/me")
-    phone.context.set_offline(False)
-    phone.reload()
+    come_online(phone)
     expect(phone.locator("#device")).to_contain_text(say("app.sent"))
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, LOST])
 
@@ -170,8 +186,7 @@ def test_answers_sent_before_the_phone_notices_that_its_network_is_gone_are_kept
     expect(phone.locator("#draft-status")).to_have_text(say("app.kept"))
     expect(phone.locator("#current_address")).to_have_value(UNNOTICED)
     phone.goto("/app/me")
-    phone.context.set_offline(False)
-    phone.reload()
+    come_online(phone)
     expect(phone.locator("#device")).to_contain_text(say("app.sent"))
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, UNNOTICED])
 
@@ -213,7 +228,6 @@ def test_what_another_device_saves_while_this_one_sends_is_kept(phone, people, d
     phone.locator("#current_address").fill(LATER)
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [LATER])
     phone.goto("/app/me")
-    phone.context.set_offline(False)
     meanwhile = []
 
     def change_elsewhere(route):
@@ -221,7 +235,7 @@ def test_what_another_device_saves_while_this_one_sends_is_kept(phone, people, d
         route.continue_()
 
     phone.context.route("**/app/who", change_elsewhere)
-    phone.goto(page)
+    come_online(phone, page)
     wait_until("it is sent", lambda: phone.evaluate(TYPED_HERE) == [] and meanwhile)
     follow(phone.locator("form#application button.govuk-button").first)
     saved = elsewhere(people, draft)
@@ -277,7 +291,7 @@ def test_another_account_neither_sees_nor_sends_it(phone, people):
     phone.add_init_script(NO_WORKER_COMES)
     # the session runs out, and somebody else takes the phone
     phone.context.clear_cookies(name=re.compile("onehall_(app|session)"))
-    phone.context.set_offline(False)
+    come_online(phone, "/app/cases")
     open_item(phone, "citizen")
     phone.context.set_offline(True)
     phone.goto("/app/cases")
@@ -299,3 +313,48 @@ def test_who_signs_out_leaves_nothing_on_the_phone_even_without_a_network(phone)
     press(other_tab, "sign-out.button")
     assert other_tab.evaluate(TYPED_HERE) == []
     assert other_tab.evaluate(KEPT_FORMS) == 0
+
+
+def test_a_form_left_open_in_another_tab_keeps_nothing_after_the_sign_out(phone):
+    open_item(phone, "citizen2")
+    other_tab = phone.context.new_page()
+    other_tab.goto("/app/me")
+    type_without_network(phone, NEVER_SENT)
+    press(other_tab, "sign-out.button")
+    with phone.expect_navigation():
+        phone.locator("#current_address").fill(OTHER)
+    assert phone.evaluate(TYPED_HERE) == []
+
+
+def test_a_draft_that_was_sent_is_said_to_be_although_the_next_one_is_lost(phone):
+    open_item(phone, "citizen2")
+    phone.context.set_offline(True)
+    for address in (ADDRESS, OTHER):
+        phone.goto("/app/cases")
+        follow(phone.locator("[data-forms] a").first)
+        phone.locator("#current_address").fill(address)
+        expect(phone.locator("#kept")).to_have_text(say("app.kept"))
+    phone.goto("/app/cases")
+    # the latest is sent first
+    phone.context.route(
+        "**/app/drafts/*",
+        lambda route: route.continue_() if quote(OTHER) in route.request.post_data else route.abort("connectionreset"),
+    )
+    come_online(phone)
+    expect(phone.locator("#device")).to_contain_text(say("app.sent"))
+    assert phone.evaluate(TYPED_HERE) == [ADDRESS]
+
+
+def test_a_gateway_that_fails_takes_no_kept_page_away(phone):
+    open_item(phone, "citizen2")
+    phone.context.route("**/app/offline", lambda route: route.fulfill(status=503))
+    phone.context.route("**/app/offline/items/*", lambda route: route.fulfill(status=503))
+    phone.evaluate(
+        """async () => {
+            const { speak } = await import(new URL("device.js", document.querySelector("[data-not-sent]").src));
+            await speak("zh-Hans");
+        }"""
+    )
+    phone.context.set_offline(True)
+    phone.goto("/app/cases")
+    expect(phone.locator("[data-forms] a")).to_have_count(1)

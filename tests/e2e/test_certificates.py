@@ -4,6 +4,7 @@ a form is begun."""
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
 
@@ -44,7 +45,7 @@ renewed at once."""
 
 
 @pytest.fixture(scope="module")
-def short_permit(onehall, issuer, tmp_path_factory) -> str:
+def short_permit(onehall, platform, tmp_path_factory) -> str:
     item = next(dict(each) for each in files.read_folder() if each["code"] == "residence-permit")
     item |= {"code": SHORT, "version": 1, "conditions": [{"lacks": "short-card", "otherwise": item["name"]}]}
     # with a second item for its life event, the home page would no longer link to the residence permit
@@ -59,8 +60,21 @@ def short_permit(onehall, issuer, tmp_path_factory) -> str:
     file = tmp_path_factory.mktemp("items") / f"{SHORT}.yaml"
     file.write_text(yaml.safe_dump(item, allow_unicode=True), encoding="utf-8")
     onehall("catalogue", "publish", str(file))
-    wait_until("the new item is shown", lambda: httpx2.get(f"{issuer}/api/v1/items/{SHORT}").is_success)
+    # each replica loads the catalogue by itself, and any of them may get the next call
+    replicas = [each.environment for each in platform.programs if each.process == "cases"]
+    wait_until("every replica has the new item", lambda: all(has_item(each, SHORT) for each in replicas))
     return SHORT
+
+
+def has_item(replica: Mapping[str, str], code: str) -> bool:
+    """Ask one replica of `cases`, which has these settings, for an item."""
+    answer = httpx2.post(
+        f"http://127.0.0.1:{replica['ONEHALL_HTTP_PORT']}/rpc/get_item",
+        json={"args": [code], "kwargs": {}},
+        headers={"Authorization": f"Bearer {replica['ONEHALL_RPC_SECRET']}"},
+        timeout=30,
+    )
+    return answer.raise_for_status().json()["error"] is None
 
 
 def pressed(page: Page, selector: str) -> str:
@@ -147,6 +161,19 @@ def test_a_certificate_shows_its_holders_photo(browser, base, people, short_perm
         drawn = phone.locator(".oh-shown__photo")
         assert drawn.evaluate("image => image.decode().then(() => image.naturalWidth)")
         assert drawn.get_attribute("alt") == say("result.photo")
+        # whoever has kept it can remove it also when the photo does not arrive
+        phone.goto(f"/app/certificates/{number}-1")
+        kept = phone.get_by_label(say("certificates.keep"))
+        kept.check()
+        expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
+        phone.context.route("**/pages/1", lambda route: route.abort("connectionreset"))
+        phone.reload()
+        expect(kept).to_be_checked()
+        kept.uncheck()
+        expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
+        phone.reload()
+        expect(phone.locator("[data-keeping]")).to_be_visible()
+        expect(kept).not_to_be_checked()
 
 
 def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser, base, people):  # noqa: F811

@@ -4,6 +4,7 @@ import { certificatesOf, dropCertificate, keepCertificate } from "./device.js";
 
 const card = document.getElementById("shown");
 const place = document.querySelector("[data-keeping]");
+const wish = place?.querySelector("input");
 const account = document.getElementById("device")?.dataset.account;
 const { number } = card.dataset;
 const GIVEN_UP_AFTER = 20000;
@@ -24,14 +25,12 @@ const keep = async () => {
   const photo = copy.querySelector("img");
   if (photo) photo.src = await asText(photo.src);
   const { name, until } = card.dataset;
+  // its holder may have removed it while the photo was on its way
+  if (wish?.checked === false) return;
   await keepCertificate({ number, account, name, until, page: copy.outerHTML });
 };
 
-const begin = async () => {
-  const isKept = (await certificatesOf(account)).some((each) => each.number === number);
-  if (isKept) await (card.dataset.good ? keep() : dropCertificate(number));
-  if (!place || !account) return;
-  const wish = place.querySelector("input");
+const offer = (isKept) => {
   wish.checked = isKept;
   wish.addEventListener("change", async () => {
     place.setAttribute("aria-busy", "true");
@@ -43,6 +42,13 @@ const begin = async () => {
     place.removeAttribute("aria-busy");
   });
   place.hidden = false;
+};
+
+const begin = async () => {
+  const isKept = (await certificatesOf(account)).some((each) => each.number === number);
+  // removing it needs no network, so it does not wait for the photo
+  if (wish && account) offer(isKept);
+  if (isKept) await (card.dataset.good ? keep() : dropCertificate(number));
 };
 
 begin().catch(() => {});

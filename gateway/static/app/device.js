@@ -107,6 +107,8 @@ const fetchInto = async (cache, address, language) => {
     const kept = await Promise.all(linked.map((file) => cache.match(file)));
     if (!kept.every(Boolean)) return;
   }
+  // a gateway that is being replaced says nothing about the page, so the kept one stays
+  if (!answer.ok && answer.status !== 404) return;
   await cache.delete(address);
   if (answer.ok) await cache.put(address, answer);
 };
@@ -123,7 +125,8 @@ export const speak = async (language) => {
   const cache = await cacheOfTheApp();
   const kept = await cache?.match(OFFLINE);
   if (!kept || kept.headers.get("Content-Language") === language) return;
-  for (const address of [OFFLINE, ...(await formsIn(cache))]) await fetchInto(cache, address, language);
+  // the page that shows whether this is done comes last, since the visitor may go on at any moment
+  for (const address of [...(await formsIn(cache)), OFFLINE]) await fetchInto(cache, address, language);
 };
 
 // the items whose forms can be filled in without a network

@@ -20,6 +20,9 @@ const fillIn = async (account) => {
   history.replaceState(null, "", `#${draft.id}`);
   for (const [name, values] of Object.entries(draft.fields)) show(form, name, values);
 
+  // in another tab, this person may have signed out since, or another one may have signed in
+  const keepOrLeave = async () => (await lastAccount() === account ? keep(draft) : location.replace("/app/"));
+
   // returns true if everything that was typed has been sent
   const send = async () => {
     const sent = (await sendKept()).find((each) => each.draft.id === draft.id);
@@ -38,13 +41,13 @@ const fillIn = async (account) => {
       for (const [name, value] of Object.entries(sent.changed)) if (!draft.fields[name]) show(form, name, [value].flat());
     }
     status.textContent = words.sent;
-    if (Object.keys(draft.fields).length) await keep(draft);
+    if (Object.keys(draft.fields).length) await keepOrLeave();
     return true;
   };
 
   const keepTyped = async (name) => {
     draft.fields[name] = new FormData(form).getAll(name);
-    await keep(draft);
+    await keepOrLeave();
     status.textContent = words.kept;
   };
 

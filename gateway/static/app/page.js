@@ -76,8 +76,7 @@ const begin = async () => {
   if (!account) return;
   // the gateway has answered, so it also has the answers that were sent with the former page
   noteAnswers(null);
-  await noteAccount(account);
-  const putBack = form && await watch(form, account, told.dataset.kept);
+  const [, putBack] = await Promise.all([noteAccount(account), form && watch(form, account, told.dataset.kept)]);
   await sendWhatWaits(putBack);
   await putBack?.();
   const item = location.pathname.match(/^\/app\/items\/([\w-]+)/)?.[1];

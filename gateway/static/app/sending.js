@@ -41,18 +41,17 @@ const send = async (draft, opener) => {
   return { draft, revision: said.revision, changed: said.changed, asked };
 };
 
-const sendAll = async () => {
+const sendAll = async (sent) => {
   const answer = await fetch("/app/who", { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
-  if (!answer.ok) return [];
+  if (!answer.ok) return;
   const { account, opener } = await answer.json();
-  const sent = [];
   for (const draft of await draftsOf(account)) if (!draft.isAsked) sent.push(await send(draft, opener));
-  return sent;
 };
 
-// only one tab sends at a time. Returns the outcome for each draft, or nothing if there is still no network, or nobody
-// is signed in
+// only one tab sends at a time. Returns the outcome for each draft that got an answer before the network was lost, or
+// nothing if nobody is signed in
 export const sendKept = () => {
-  const sending = () => sendAll().catch(() => []);
+  const sent = [];
+  const sending = () => sendAll(sent).catch(() => {}).then(() => sent);
   return navigator.locks ? navigator.locks.request("onehall-app-sending", sending) : sending();
 };
