@@ -175,20 +175,19 @@ def test_without_scripts_a_typo_that_is_undone_does_not_come_back_either(browser
     def save_and_say_nothing(route: Route) -> None:
         if route.request.method == "POST" and not lost:
             lost.append(route.fetch(max_redirects=0).text())
-            route.abort("connectionreset")
+            # with this answer the page stays as it is, like one to which somebody has gone back
+            route.fulfill(status=204)
         else:
             route.continue_()
 
     with visiting(browser, base, scripts=False) as page:
-        page.goto(f"{draft}/questions/all")
-        sign_in(page)
+        open_signed_in(page, f"{draft}/questions/all")
         page.route("**/questions/all", save_and_say_nothing)
         page.locator("#full_name").fill("张小兰")
         button = page.locator("form#application button.govuk-button").first
-        button.click()
-        page.wait_for_url("chrome-error://**")
+        with page.expect_response(lambda answer: answer.status == 204):
+            button.click()
         assert saved(people, draft)["full_name"] == "张小兰"
-        page.go_back()
         page.locator("#full_name").fill("张晓兰")
         follow(button)
         assert saved(people, draft)["full_name"] == "张晓兰"
