@@ -11,6 +11,7 @@ import psycopg2
 
 from onehall.local import database
 from onehall.local.platform import Platform
+from tests.processes import wait_until
 
 
 @contextmanager
@@ -39,9 +40,20 @@ def all_sessions_read_only(servers: Platform) -> Iterator[None]:
         connection.autocommit = True
         with connection.cursor() as cursor:
             cursor.execute("ALTER SYSTEM SET default_transaction_read_only = on")
-            cursor.execute("SELECT pg_reload_conf()")
+            _reload(cursor, "on")
             try:
                 yield
             finally:
                 cursor.execute("ALTER SYSTEM RESET default_transaction_read_only")
-                cursor.execute("SELECT pg_reload_conf()")
+                _reload(cursor, "off")
+
+
+def _reload(cursor: psycopg2.extensions.cursor, value: str) -> None:
+    """Let the server read its settings, and wait until it has. It does so a moment after it was asked."""
+
+    def has_read() -> bool:
+        cursor.execute("SHOW default_transaction_read_only")
+        return cursor.fetchone() == (value,)
+
+    cursor.execute("SELECT pg_reload_conf()")
+    wait_until("the server has read its settings", has_read)

@@ -168,9 +168,10 @@ def test_giving_up_an_answer_of_a_source_moves_no_cursor_whatever_it_says(connec
     channel.queue_purge(queue.dead)
     number = uuid.uuid4().hex
     rated = envelope_of(1, RatingGiven(number, "x", "civil-affairs", "511602", "confirmation", "somebody", 5))
+    # this switches confirmations on, so both are in the queue before they are taken
+    letters = DeadLetters(channel, queue)
     for envelope in (rated, envelope_of(7, EvidenceAnswered(number, "civil-affairs", "sealed"))):
         channel.basic_publish("", queue.dead, envelope.to_json().encode())
-    letters = DeadLetters(channel, queue)
     for letter in letters.take(Filter()):
         skipped_events.discard(letters, letter, cases_database)
     assert everything_in(connection, queue.dead) == []

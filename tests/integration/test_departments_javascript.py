@@ -157,7 +157,9 @@ def test_a_fault_makes_a_dead_letter_after_five_attempts_and_what_is_away_is_wai
         away.unlink()
         wait_until("the others are handled", department.has_handled("N-1", "N-2"))
     assert department.told("attempts").count("N-0") == 5
-    dead = queue.dead()
+    dead: list[bytes] = []
+    # the broker moves them there by itself, a moment later
+    wait_until("both are dead letters", lambda: dead.extend(queue.dead()) or len(dead) >= 2)
     assert (len(dead), dead[1]) == (2, b"no event")
     assert "dead letter: a fault of ours" in department.told("errors")
 

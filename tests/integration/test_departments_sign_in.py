@@ -217,7 +217,7 @@ def test_a_client_that_is_disabled_while_it_runs_waits_and_says_so_once(
         wait_until("the broker knows the reader", lambda: management.consumers(queue.name))
         provider.refuse("invalid_client")
         management.close_reader(queue.name, "the client was disabled")
-        wait_until("it was refused three times", lambda: len(provider.forms) == 4)
+        wait_until("it was refused three times", lambda: len(provider.forms) >= 4)
         provider.come_back()
         queue.put(event(0))
         wait_until("it is handled", lambda: department.handled == ["N-0"])

@@ -121,8 +121,9 @@ def test_a_transaction_that_commits_late_is_not_skipped(servers, queue, file_eve
 @pytest.mark.slow
 def test_a_relay_killed_between_confirm_and_mark_loses_nothing(servers, queue, file_events, url, tmp_path):
     failpoint = Failpoint("relay.confirmed", tmp_path)
+    # before the start, or the relay might stop at an event that another test has left
+    numbers = file_events(5)
     with running(RELAY, servers.environment, **failpoint.environment) as relay:
-        numbers = file_events(5)
         failpoint.wait()
         kill(relay)
     assert unsent(url) > 0
@@ -176,7 +177,7 @@ def test_a_lost_queue_is_found_and_made_again(servers, amqp_uri):
     ):
         wait_until("the relay has declared it", lambda: _exists(connection, lost.name))
         connection.channel().queue_delete(lost.name)
-        wait_until("it is there again", lambda: _exists(connection, lost.name), 15)
+        wait_until("it is there again", lambda: _exists(connection, lost.name))
 
 
 def pika_connection(amqp_uri):

@@ -37,6 +37,13 @@ def firsts(ids):
     return list(dict.fromkeys(ids))
 
 
+def positions_of(subscription, count):
+    """Wait until `count` events have their positions, and return these. The relay saves them only after the broker has
+    confirmed the events for all queues, so a queue may deliver an event before."""
+    wait_until("all have their positions", lambda: len(subscription.positions()) == count)
+    return subscription.positions()
+
+
 def require_in_order(subscription):
     """Check that the subscription has received the events of each case in their order. Duplicates are ignored, because
     programs recognise them by their ids."""
@@ -78,8 +85,8 @@ def test_whom_a_case_was_passed_to_hears_it_while_it_has_it_at_once_and_from_the
             each.go_live()
         events = subscription.pass_case(other)
         wait_until("all is heard", lambda: subscription.take() == events and both.take() == events)
+        positions = positions_of(subscription, len(events))
         assert other.take() == events[1:3], "the other department gets events only while it has the case"
-        positions = subscription.positions()
         for each in (other, both):
             each.repeat(positions[0] - 1, positions[-1])
         wait_until("it is heard again", lambda: len(other.take()) == 4 and len(both.take()) == 8)
@@ -122,7 +129,7 @@ def test_a_range_is_heard_again_and_says_so(servers, subscription):
         subscription.go_live()
         filed = subscription.file(20)
         wait_until("all is heard", lambda: subscription.take() == filed)
-        positions = subscription.positions()
+        positions = positions_of(subscription, 20)
         replay = subscription.repeat(positions[4], positions[9])
         wait_until("the range is heard", lambda: subscription.take() == filed + filed[5:10])
     assert [headers.get("onehall-replay") for headers in subscription.headers] == [None] * 20 + [replay] * 5
@@ -203,7 +210,7 @@ def test_a_lost_binding_is_made_again_with_what_was_missed(servers, subscription
         channel = subscription.connection.channel()
         channel.queue_unbind(subscription.queue.name, topology.exchange("cases"), subscription.queue.patterns[0])
         filed += subscription.file_case(20)
-        wait_until("what was missed is heard", lambda: set(subscription.take()) >= set(filed), 15)
+        wait_until("what was missed is heard", lambda: set(subscription.take()) >= set(filed))
         wait_until("it is live", subscription.is_live)
         filed += subscription.file(5)
         wait_until("it hears what is new", lambda: firsts(subscription.take()) == filed)
@@ -277,7 +284,7 @@ def test_dead_letters_of_a_lost_queue_are_heard_again(servers, subscription):
         (dead,) = subscription.file(1)
         wait_until("it is refused", subscription.refuse)
         subscription.connection.channel().queue_delete(subscription.queue.dead)
-        wait_until("it is heard again", lambda: dead in subscription.take(), 15)
+        wait_until("it is heard again", lambda: dead in subscription.take())
         wait_until("its place is there again", lambda: broker.exists(subscription.connection, subscription.queue.dead))
 
 
@@ -289,7 +296,7 @@ def test_a_forgotten_dead_letter_of_a_lost_queue_is_heard_again_and_nothing_else
         wait_until("it is refused", subscription.refuse)
         handled = subscription.file(5)
         wait_until("the others are handled", lambda: subscription.take() == handled)
-        last = {"queue": subscription.queue.name, "position": max(subscription.positions())}
+        last = {"queue": subscription.queue.name, "position": max(positions_of(subscription, 6))}
         wait_until("the relay knows it", lambda: is_known(cases_database, last), LONGEST_LOOKS)
         for name in subscription.queue.parts:
             subscription.connection.channel().queue_delete(name)
@@ -304,8 +311,9 @@ def test_a_dead_letter_that_was_put_back_is_heard_though_only_its_queue_is_lost(
     with running(["tests.integration.quick_relay", "cases"], servers.environment):
         subscription.go_live()
         back, dead = subscription.file(2)
-        wait_until("both are refused", lambda: subscription.refuse() and subscription.refuse())
-        last = {"queue": subscription.queue.name, "position": max(subscription.positions())}
+        wait_until("one is refused", subscription.refuse)
+        wait_until("the other is refused", subscription.refuse)
+        last = {"queue": subscription.queue.name, "position": max(positions_of(subscription, 2))}
         wait_until("the relay knows it", lambda: is_known(cases_database, last), LONGEST_LOOKS)
         channel = subscription.connection.channel()
         letters = DeadLetters(channel, subscription.queue)

@@ -197,9 +197,11 @@ def test_a_service_that_is_busy_is_asked_again_ever_more_rarely_and_at_least_dai
         pauses.append(round((next_at - datetime.now(UTC) - city.later).total_seconds()))
         city.seal()  # too early
         city.later += timedelta(seconds=pauses[-1] + 1)
-    assert pauses == sorted(pauses)
+    # each is shorter by the time until it was read, so those of a day have no order among them
+    growing = [pause for pause in pauses if pause <= 86_000]
+    assert pauses[: len(growing)] == sorted(growing)
     assert pauses[0] < 6
-    assert 86_000 < pauses[-1] < 86_500
+    assert 86_000 < pauses[-1] <= max(pauses) < 86_500
     assert outside.seen()[outside.SEALS].fault == "status-503"
 
     city.service.mood = ""

@@ -12,7 +12,8 @@ from chassis import broker
 from contracts import topology
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, result_of
-from tests.processes import running
+from onehall.local import health
+from tests.processes import SLOW, running, wait_until
 
 
 @pytest.fixture(scope="module")
@@ -21,6 +22,8 @@ def rating(servers, amqp_uri):
         broker.declare(connection.channel(), [topology.service_queue("rating", "cases")])
     port = str(servers.ports["rating"])
     with running(["tests.integration.failing_rating"], servers.environment, ONEHALL_HTTP_PORT=port) as process:
+        # otherwise the first call would have to outlast the start
+        wait_until("it runs", lambda: health.answers(int(port), "/healthz"), SLOW)
         yield process
 
 

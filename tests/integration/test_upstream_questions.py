@@ -17,7 +17,7 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
-from chassis import context, outside
+from chassis import clock, context, outside
 from chassis.direct_calls import PATH, secret_of, serve_calls
 from chassis.http import serve
 from contracts.actors import Actor
@@ -214,7 +214,10 @@ def test_an_error_that_a_browser_invents_alarms_nobody(process, login):
     assert outside.seen()[outside.upstream("login")].fault is None
 
 
-def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, login):
+def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, login, monkeypatch):
+    # otherwise the address earns new tries while a slow machine uses them up
+    now = clock.now()
+    monkeypatch.setattr(clock, "now", lambda: now)
     login.answers["/token"] = (400, {"error": "invalid_grant"})
     address = context.address.set("192.0.2.77")
     try:

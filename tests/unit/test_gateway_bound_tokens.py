@@ -98,8 +98,6 @@ def test_a_proof_is_used_once_at_all_gateways(memory: Memory) -> None:
         {"htm": "POST"},
         {"htu": f"{BASE}/api/v1/cases/OH-2"},
         {"htu": f"https://elsewhere.example{PATH}"},
-        {"now": time.time() - 120},
-        {"now": time.time() + 3_600},
         {"access_token": None},
         {"access_token": make_token()},
         {"jti": None},
@@ -109,6 +107,13 @@ def test_a_proof_is_used_once_at_all_gateways(memory: Memory) -> None:
 )
 def test_a_proof_of_something_else_opens_nothing(door: Door, memory: Memory, changes: dict[str, Any]) -> None:
     assert is_refused(ask(door, **changes))
+    assert not memory.used, "identity is not asked"
+
+
+@pytest.mark.parametrize("ahead", [-120, 3_600])
+def test_a_proof_of_another_time_opens_nothing(door: Door, memory: Memory, ahead: int) -> None:
+    # the clock is read here, because a test may run an hour after its parameters were made
+    assert is_refused(ask(door, now=time.time() + ahead))
     assert not memory.used, "identity is not asked"
 
 
