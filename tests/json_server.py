@@ -13,13 +13,18 @@ from urllib.parse import parse_qsl
 Answer = Callable[[str, Any], tuple[int, Any] | tuple[int, Any, dict[str, str]]]
 
 
+class _Server(ThreadingHTTPServer):
+    # a hundred people may come at once. With the default of five, some would be let in only seconds later
+    request_queue_size = 128
+
+
 class JsonServer:
     """A server whose answers come from the function `answer`. This function gets the path with its query, and the body
     of the request: JSON, the fields of a form, or `None`. It returns the status, the content (JSON or bytes), and
     perhaps headers."""
 
     def __init__(self, answer: Answer) -> None:
-        self._server = ThreadingHTTPServer(("127.0.0.1", 0), _handler_of(answer))
+        self._server = _Server(("127.0.0.1", 0), _handler_of(answer))
         self.url = f"http://127.0.0.1:{self._server.server_port}"
         threading.Thread(target=self._server.serve_forever, args=(0.02,), daemon=True).start()
 

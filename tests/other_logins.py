@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import secrets
-import socket
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -13,6 +12,7 @@ from typing import Any
 from joserfc.jwk import ECKey, RSAKey
 
 from gateway.styles.node import node
+from tests.debian_servers import free_port
 from tests.id_numbers import new_id_number
 from tests.node import MODULES
 
@@ -32,8 +32,7 @@ def new_person(**known: Any) -> dict[str, Any]:
 
 
 def free_issuer() -> str:
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        return f"http://127.0.0.1:{free.getsockname()[1]}"
+    return f"http://127.0.0.1:{free_port()}"
 
 
 @contextmanager

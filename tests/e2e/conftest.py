@@ -14,6 +14,7 @@ from playwright.sync_api import expect
 
 from onehall.local.platform import Platform
 from tests.command_line import run_command
+from tests.people import People
 from tests.strangers import Person
 
 # an element that a script adds may appear later than the page, so wait longer for it
@@ -32,6 +33,15 @@ def unused_limits(platform: Platform) -> None:
         address = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
         with closing(psycopg2.connect(address)) as connection, connection, connection.cursor() as cursor:
             cursor.execute("DELETE FROM rate_limits")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def no_drafts(people: People) -> None:
+    """Delete the drafts that other files have left, since a person may have only twenty."""
+    people.renew()
+    for citizen in map(people.sign_in, ("citizen", "citizen2")):
+        for draft in citizen.get("/api/v1/drafts").raise_for_status().json()["items"]:
+            citizen.delete(f"/api/v1/drafts/{draft['id']}").raise_for_status()
 
 
 @pytest.fixture(scope="session")

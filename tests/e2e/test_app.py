@@ -17,6 +17,7 @@ from tests.e2e.test_pages import (
     browser,
     follow,
     needs_chromium,
+    open_answers,
     press,
     say,
     sign_in,
@@ -86,6 +87,12 @@ def open_item(page: Page, username: str) -> None:
     wait_until("the form is kept", lambda: page.evaluate(KEPT_FORMS))
     # the form may be there from the person before
     wait_until("the phone knows who has it", lambda: page.evaluate(KNOWS_WHO))
+
+
+def begin_anew(page: Page) -> None:
+    page.goto(f"{ITEM}/apply?anew=1")
+    # the address may be known from a case of another test
+    open_answers(page)
 
 
 def type_without_network(page: Page, address: str) -> None:
@@ -162,7 +169,7 @@ def test_who_types_on_meanwhile_goes_on_with_the_same_draft(phone, people):
 def test_the_page_of_a_draft_that_loses_its_network_loses_nothing(phone, people):
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
-    phone.goto(f"{ITEM}/apply?anew=1")
+    begin_anew(phone)
     phone.context.set_offline(True)
     phone.locator("#current_address").fill(LOST)
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [LOST])
@@ -179,7 +186,7 @@ def test_answers_sent_before_the_phone_notices_that_its_network_is_gone_are_kept
     phone.add_init_script("Object.defineProperty(Navigator.prototype, 'onLine', { get: () => true })")
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
-    phone.goto(f"{ITEM}/apply?anew=1")
+    begin_anew(phone)
     phone.context.set_offline(True)
     phone.locator("#current_address").fill(UNNOTICED)
     phone.locator("form#application button").first.click()

@@ -10,7 +10,8 @@ import pytest
 from PIL import Image
 from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.e2e.test_app import TYPED_HERE, drafts_of, open_item, phone
+from tests.e2e.test_app import TYPED_HERE, come_online, drafts_of, open_item, phone
+from tests.e2e.test_drafts import expect_said
 from tests.e2e.test_kiosk_filing import draft, paper, scan
 from tests.e2e.test_pages import (
     base,
@@ -100,8 +101,7 @@ def test_what_is_sent_into_a_lost_network_is_there_after_trying_again(phone: Pag
     # the phone closes the app, and opens the page again later
     phone.reload()
     expect(phone.get_by_role("heading", level=1)).to_have_text(say("app.offline"))
-    phone.context.set_offline(False)
-    phone.reload()
+    come_online(phone)
     expect(phone.locator("#current_address")).to_have_value(TYPED)
     press(phone, "correct.submit")
     expect_history(phone, "case.corrected", "case.correction-requested", "case.submitted")
@@ -136,8 +136,7 @@ def test_a_form_begun_without_a_network_stays_one_when_the_phone_loads_it_again(
     phone.locator("#current_address").fill(f"{TYPED} A")
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [f"{TYPED} A"])
     # the next time that the phone loads the page, there is a network
-    phone.context.set_offline(False)
-    phone.reload()
+    come_online(phone)
     phone.wait_for_url("**/app/drafts/**")
     expect(phone.locator("#current_address")).to_have_value(f"{TYPED} A")
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, f"{TYPED} A"])
@@ -185,7 +184,9 @@ def test_a_save_whose_answer_is_lost_is_no_answer_of_somebody_else(browser: Brow
         page.locator("#current_address").fill(TYPED)
         wait_until("the answer is lost", lambda: page.evaluate("1") and lost)
         page.locator("#current_address").fill(f"{TYPED} A")
-        wait_until("it is saved", lambda: page.evaluate("1") and drafts_of(people, "citizen2").count(f"{TYPED} A"))
+        # conflicts are shown together with this
+        expect_said(page, "draft.saved-at")
+        assert citizen.get(f"/api/v1/drafts/{made}").json()["form"]["current_address"] == f"{TYPED} A"
         assert page.locator("#draft-conflicts button").count() == 0
     citizen.delete(f"/api/v1/drafts/{made}")
 
@@ -235,6 +236,9 @@ def test_the_app_keeps_no_page_of_a_gateway_that_is_being_replaced(phone: Page) 
     phone.context.route("**/app/offline", answer_as_before)
     phone.goto("/app/")
     wait_until("the former gateway has answered", lambda: phone.evaluate("1") and answered)
+    # while a worker is being installed, Chromium does not begin anew for another page
+    is_over = "navigator.serviceWorker.getRegistration().then((found) => !found?.installing)"
+    wait_until("the installation is over", lambda: phone.evaluate(is_over))
     phone.context.unroute_all(behavior="ignoreErrors")
     phone.goto("/app/")
     phone.evaluate("navigator.serviceWorker.ready")

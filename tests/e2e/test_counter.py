@@ -41,6 +41,13 @@ SMALL = """finger => [...document.querySelectorAll("a[href], button, input:not([
     .map(each => [each, each.type === "radio" || each.type === "checkbox" ? each.closest("div") : each])
     .filter(([, target]) => Math.round(target.getBoundingClientRect().height) < finger)
     .map(([each]) => each.outerHTML.slice(0, 120))"""
+AS_FAST_AS_A_READER = """() => {
+    let at = new Event("").timeStamp;
+    window.addEventListener("keydown", () => { at += 10; }, true);
+    Object.defineProperty(KeyboardEvent.prototype, "timeStamp", { get: () => at, configurable: true });
+}"""
+"""Gives the keys on this page the times of a card reader. The page knows a reader by its speed, and on a busy machine a
+test types more slowly."""
 
 
 class Work:
@@ -65,6 +72,7 @@ class Work:
         if waiting.count():
             # a busy browser needs a moment to put the cursor there
             expect(waiting).to_be_focused()
+        self.page.evaluate(AS_FAST_AS_A_READER)
         self.page.keyboard.type(reading)
         with self.page.expect_navigation():
             self.page.keyboard.press("Enter")

@@ -30,7 +30,8 @@ Each test has another parent, since a phone number gets only few messages."""
 
 
 def messages_to(platform, phone):
-    sent = [json.loads(path.read_text()) for path in platform.state.sms.glob("*.json")]
+    # a file whose name begins with a dot is still being written
+    sent = [json.loads(path.read_text()) for path in platform.state.sms.glob("[!.]*.json")]
     return [each["text"] for each in sent if each["to"] == phone and "/agree" in each["text"]]
 
 

@@ -30,23 +30,32 @@ pytestmark = [needs_chromium, pytest.mark.slow]
 APPROVING = "button[name=next][value=accept_and_approve]"
 GRANTED = "[name='granted.credit_code']"
 FIELD = f"[name={SEEN_AT}]"
-LONGER = """const wait = window.setTimeout;
-window.setTimeout = (act, pause, ...others) => wait(act, pause === 1000 ? 4000 : pause, ...others);"""
-"""Makes the moment longer for scripts, so that a test on a busy machine still presses within it."""
+HELD = """const wait = window.setTimeout;
+window.setTimeout = (act, pause, ...others) => {
+    const script = document.querySelector("script[data-moment]");
+    if (!script || pause !== script.dataset.moment) return wait(act, pause, ...others);
+    window.letMomentPass = () => wait(act, pause, ...others);
+    return 0;
+};"""
+"""Holds back the timer that ends the moment until `look_at`, so that a test on a busy machine still presses within
+it."""
 
 
 @contextmanager
 def visiting(browser: Browser, base: str, language: str = "en", *, scripts: bool = True) -> Iterator[Page]:  # noqa: F811
     """Open a page in a browser with its own name, as people's browsers have."""
     with test_pages.visiting(browser, base, language, scripts=scripts, name=None) as page:
-        page.add_init_script(LONGER)
+        page.add_init_script(HELD)
         yield page
 
 
 def press_at_once(button: Locator) -> None:
     """Press a button within the first moment of its page. Without scripts, the gateway knows when that was, so let the
     page be new."""
-    now = "fields => fields.forEach(field => { field.value = (Date.now() / 1000 + 3).toFixed(3); })"
+    # the button's page may still be on its way
+    expect(button).to_be_visible()
+    # the gateway ignores a time that is six seconds ahead
+    now = "fields => fields.forEach(field => { field.value = (Date.now() / 1000 + 5).toFixed(3); })"
     button.page.locator(FIELD).evaluate_all(now)
     button.click()
 
@@ -54,6 +63,7 @@ def press_at_once(button: Locator) -> None:
 def look_at(page: Page, *, scripts: bool) -> None:
     """Look at a page until its buttons work."""
     if scripts:
+        page.evaluate("window.letMomentPass()")
         expect(page.locator(FIELD)).to_have_count(0)
     else:
         page.locator(FIELD).evaluate_all("fields => fields.forEach(field => { field.value = '1.000'; })")
@@ -117,7 +127,7 @@ def test_a_double_click_at_the_counter_completes_the_papers_of_one_case(browser,
         missing = [{"document": "identity-card"}]
         people.act("officer", number, "request_correction", note="Blurred.", missing=missing).raise_for_status()
     with at_counter(browser, base, scripts=scripts, name=None) as clerk:
-        clerk.page.add_init_script(LONGER)
+        clerk.page.add_init_script(HELD)
         clerk.read(CARD)
         first, second = (clerk.page.locator(f"form[action$='/cases/{number}/next'] button") for number in numbers)
         follow(first)

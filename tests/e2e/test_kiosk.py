@@ -9,7 +9,7 @@ import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
 
@@ -172,6 +172,8 @@ def test_idle_time_counts_from_the_last_touch_and_what_was_typed_stays(
 ) -> None:
     with standing(browser, base, UPRIGHT) as page:
         page.clock.install()
+        # otherwise the time that the test itself takes counts, too
+        page.clock.pause_at(datetime.now(UTC) + timedelta(minutes=1))
         page.goto("/kiosk/sign-in")
         tap(page, "138")
         page.clock.run_for(80_000)
@@ -205,7 +207,9 @@ def test_the_header_ends_a_page_where_no_script_counts(
         page.route("**/kiosk/sign-in", sooner)
         with page.expect_response("**/kiosk/timeout") as answer:
             page.goto("/kiosk/sign-in")
-            page.locator("#phone").fill("138")
+            # without scripts, the page is gone after a second
+            if scripts:
+                page.locator("#phone").fill("138")
         if scripts:
             # the browser stays on the page, with what was typed
             assert answer.value.status == NO_CONTENT
@@ -227,6 +231,8 @@ def test_every_page_is_large_and_for_everybody(
 ) -> None:
     with standing(browser, base, screen, language) as page:
         page.add_init_script(AXE_SCRIPT)
+        # the gateway asks whether somebody is still there only if no script has said by a cookie that it counts
+        page.add_init_script("Object.defineProperty(document, 'cookie', { get: () => '', set: () => {} })")
         for address in ("/kiosk/", "/kiosk/progress", "/kiosk/nothing", "/kiosk/sign-in?next=/kiosk/cases"):
             page.goto(address)
             require_large(page, language, screen)
@@ -240,9 +246,6 @@ def test_every_page_is_large_and_for_everybody(
         press(page, "kiosk.sign-in")
         require_large(page, language, screen)
         for address in ("/kiosk/", f"/kiosk/cases/{number}", "/kiosk/idle"):
-            # leave the page first, or its script sets the cookie again, and the question is not shown
-            page.goto("about:blank")
-            page.context.clear_cookies(name="onehall_kiosk_counts")
             page.goto(address)
             require_large(page, language, screen)
 

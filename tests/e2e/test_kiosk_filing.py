@@ -1,6 +1,7 @@
 """Filing at a kiosk: one question on each page, documents with the phone's camera, and printing. The tests count pages,
 clicks and fields."""
 
+from datetime import UTC, datetime, timedelta
 from io import BytesIO
 
 import pytest
@@ -56,7 +57,10 @@ def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, peo
         way.type(kiosk.locator("#address"), ADDRESS)
         sending = kiosk.get_by_role("button", name=say("kiosk-filing.next"))
         (way.click if scripts else way.follow)(sending)
-        way.follow(kiosk.locator("button[name=delivery][value=hall]"))
+        choice = kiosk.locator("button[name=delivery][value=hall]")
+        # the script changes the address when it shows this question, and `follow` would take that for the next page
+        expect(choice).to_be_visible()
+        way.follow(choice)
         expect(kiosk.locator(".oh-known")).to_contain_text(ADDRESS)
         way.follow(kiosk.locator("#send button"))
         # without scripts the second question is a page of its own
@@ -166,6 +170,8 @@ def test_there_is_time_to_photograph_papers(browser, base, people, paper):  # no
     number = people.file("citizen2", ITEM).json()["number"]
     with at_kiosk(browser, base, "citizen2") as kiosk:
         kiosk.clock.install()
+        # otherwise the time that the phone takes counts, too
+        kiosk.clock.pause_at(datetime.now(UTC) + timedelta(minutes=1))
         kiosk.goto(f"/kiosk/sent/{number}")
         phone = scan(browser, base, kiosk)
         kiosk.clock.run_for(230_000)
@@ -174,7 +180,7 @@ def test_there_is_time_to_photograph_papers(browser, base, people, paper):  # no
         expect(kiosk.locator("#idle")).to_be_visible()
         phone.locator("#camera-photo").set_input_files(paper)
         expect(phone.locator("#paper-photo + .govuk-tag")).to_be_visible()
-        kiosk.clock.run_for(3_000)
+        kiosk.clock.resume()
         expect(kiosk.locator("#document-photo img")).to_be_visible()
         expect(kiosk.locator("#idle")).to_be_hidden()
         phone.close()

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.e2e.test_app import KEPT_FORMS, TYPED_HERE, phone
+from tests.e2e.test_app import KEPT_FORMS, TYPED_HERE, come_online, phone
 from tests.e2e.test_pages import (
     answer,
     base,
@@ -48,8 +48,7 @@ def begin_without_network(phone: Page) -> None:
     phone.locator("#holder_name").fill(CHILD)
     expect(phone.locator("#kept")).to_have_text(say("app.kept"))
     phone.goto("/app/cases")
-    phone.context.set_offline(False)
-    phone.reload()
+    come_online(phone)
     expect(phone.locator("#device")).to_contain_text(say("app.sent"))
     assert phone.evaluate(TYPED_HERE) == []
 

@@ -1,7 +1,7 @@
 """The pages in a browser: a citizen's story with and without scripts, consent, and every page in every language."""
 
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, nullcontext
 from http import HTTPStatus
 from io import BytesIO
 from urllib.parse import urlsplit
@@ -125,7 +125,12 @@ def words_of(page: Page) -> Catalogue:
 
 
 def press(page: Page, key: str) -> None:
-    follow(page.get_by_role("button", name=words_of(page)(key), exact=True))
+    button = page.get_by_role("button", name=words_of(page)(key), exact=True)
+    # the first page of an application changes its address when its script has made the draft. `follow` would take that
+    # for the next page
+    may_change_address = page.locator("[name=begun_offline]").count()
+    with page.expect_event("load") if may_change_address else nullcontext():
+        follow(button)
 
 
 def sign_out_online(phone: Page) -> None:

@@ -91,6 +91,8 @@ def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
             page.add_init_script(AXE_SCRIPT)
         kiosk.goto("/kiosk/sign-in")
         press(kiosk, "kiosk.by-qr")
+        # the page loads itself again after five seconds, which would end the check. With this answer it stays
+        kiosk.route("**/kiosk/wait", lambda route: route.fulfill(status=204))
         require_for_everybody(kiosk, language)
         code = kiosk.locator(".oh-user-code").inner_text()
         open_signed_in(hall, "/hall/", "clerk")

@@ -179,6 +179,8 @@ def test_the_page_that_posts_the_answer_is_for_everybody(browser, base, program,
         page.locator("form:has(#password) button").click()
         page.locator("button[name=decision][value=allow]").click()
         page.locator("#form-post button").wait_for()
+        # the button may be there before the styles
+        page.wait_for_load_state()
         require_for_everybody(page, language)
 
 

@@ -103,8 +103,8 @@ def test_a_process_that_is_killed_between_the_seal_and_its_record_loses_nothing(
         closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as cases,
         cases.cursor() as cursor,
     ):
-        # as after some minutes
-        cursor.execute("UPDATE result_seals SET next_at = now() WHERE next_at IS NOT NULL")
+        # as after some minutes. Only what was begun gets due, or this seal would queue with the results of all tests
+        cursor.execute("UPDATE result_seals SET next_at = now() WHERE next_at IS NOT NULL AND asked_at IS NOT NULL")
         cases.commit()
     first = sealed(people, number)
     assert sealed(people, number) == first

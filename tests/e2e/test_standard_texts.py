@@ -88,7 +88,7 @@ def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
         for address in (HERE, f"{HERE}?q=zzz", f"{HERE}/new"):
             page.goto(address)
             require_for_everybody(page, language)
-        page.locator("main form button").last.click()
+        follow(page.locator("main form button").last)
         expect(page.get_by_role("alert")).to_be_visible()
         require_for_everybody(page, language)
         page.goto(HERE)

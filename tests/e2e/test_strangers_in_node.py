@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 import secrets
-import socket
 import subprocess
 from collections.abc import Callable
 from contextlib import closing
@@ -20,6 +19,7 @@ from cli.oidc import ACCESS_TOKEN, Client, sign_in
 from gateway.styles.node import node
 from services.identity.clients.domain import SIGNING_ALGORITHMS
 from services.identity.demo import PARTICULARS
+from tests.debian_servers import free_port
 from tests.node import MODULES
 from tests.strangers import REDIRECT_URI, SECONDS, Person, play
 
@@ -128,8 +128,7 @@ def test_openid_client_exchanges_tokens_at_the_counter(given: Play, issuer: str)
 
 def test_the_example_of_the_guide_signs_somebody_in(issuer: str, onehall: Callable[..., str]) -> None:
     (example,) = re.findall(r"```js\n(.*?)```", GUIDE.read_text(), re.DOTALL)
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        redirect_uri = f"http://127.0.0.1:{free.getsockname()[1]}/callback"
+    redirect_uri = f"http://127.0.0.1:{free_port()}/callback"
     name = f"guide-{secrets.token_hex(4)}"
     options = ("--secret", "s+3 cret", "--redirect-uri", redirect_uri, "--scope", "openid profile")
     onehall("client", "add", name, *options)

@@ -5,13 +5,11 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.counted_ways import CountedWay
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     PHONE,
     base,
     browser,
     fill_in,
-    follow,
     needs_chromium,
     press,
     sign_in_unseen,
@@ -67,9 +65,8 @@ def test_a_refund_takes_two_pages_like_a_permit(browser, base, people, language,
             page.locator("#number").fill(new_number(1891))
             press(page, "identity.check")
         page.goto(f"/items/{REFUND}/apply?anew=1")
-        way = CountedWay(page)
         fill_in(page, people.example(REFUND))
-        way.follow(page.get_by_role("button", name=words_of(page)("filing.continue"), exact=True))
+        press(page, "filing.continue")
         if "/check" not in page.url:
             # the last day in hospital is only asked after the first answers, if there are no scripts
             fill_in(page, people.example(REFUND))

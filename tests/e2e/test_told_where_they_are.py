@@ -91,7 +91,7 @@ def test_the_inbox_has_one_thread_a_matter_and_says_by_when(browser, base, peopl
 
         def is_told():
             page.goto("/inbox")
-            return "需要补充材料" in thread.locator("h2").inner_text()
+            return "需要补充材料" in "".join(thread.locator("h2").all_inner_texts())
 
         wait_until("the inbox says that something is needed", is_told)
         expect(thread).to_have_count(1)
