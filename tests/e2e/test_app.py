@@ -192,6 +192,7 @@ def test_answers_sent_before_the_phone_notices_that_its_network_is_gone_are_kept
     phone.locator("form#application button").first.click()
     expect(phone.locator("#draft-status")).to_have_text(say("app.kept"))
     expect(phone.locator("#current_address")).to_have_value(UNNOTICED)
+    wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [UNNOTICED])
     phone.goto("/app/me")
     come_online(phone)
     expect(phone.locator("#device")).to_contain_text(say("app.sent"))
@@ -352,16 +353,20 @@ def test_a_draft_that_was_sent_is_said_to_be_although_the_next_one_is_lost(phone
     assert phone.evaluate(TYPED_HERE) == [ADDRESS]
 
 
-def test_a_gateway_that_fails_takes_no_kept_page_away(phone):
+SPEAK_CHINESE = """async () => {
+    const { speak } = await import(new URL("device.js", document.querySelector("[data-not-sent]").src));
+    await speak("zh-Hans");
+    const cache = await caches.open((await caches.keys())[0]);
+    const pages = (await cache.keys()).filter(({ url }) => url.includes("/app/offline") && !url.includes("/static/"));
+    return Promise.all(pages.map(async (page) => (await cache.match(page)).headers.get("Content-Language")));
+}"""
+"""Does what a page does after a change of language. Returns the languages of the kept pages."""
+
+
+@pytest.mark.parametrize("failing", ["**/app/offline", "**/app/offline/items/*"])
+def test_a_kept_page_that_a_gateway_fails_to_give_stays_and_is_fetched_later(phone, failing):
     open_item(phone, "citizen2")
-    phone.context.route("**/app/offline", lambda route: route.fulfill(status=503))
-    phone.context.route("**/app/offline/items/*", lambda route: route.fulfill(status=503))
-    phone.evaluate(
-        """async () => {
-            const { speak } = await import(new URL("device.js", document.querySelector("[data-not-sent]").src));
-            await speak("zh-Hans");
-        }"""
-    )
-    phone.context.set_offline(True)
-    phone.goto("/app/cases")
-    expect(phone.locator("[data-forms] a")).to_have_count(1)
+    phone.context.route(failing, lambda route: route.fulfill(status=503))
+    assert sorted(phone.evaluate(SPEAK_CHINESE)) == ["en", "zh-Hans"]
+    phone.context.unroute(failing)
+    assert phone.evaluate(SPEAK_CHINESE) == ["zh-Hans", "zh-Hans"]

@@ -10,7 +10,9 @@ const { number } = card.dataset;
 const GIVEN_UP_AFTER = 20000;
 
 const asText = async (address) => {
-  const picture = await (await fetch(address, { signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) })).blob();
+  const answer = await fetch(address, { signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
+  if (!answer.ok) throw new Error("the photo has not come");
+  const picture = await answer.blob();
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(reader.result);
@@ -34,10 +36,11 @@ const offer = (isKept) => {
   wish.checked = isKept;
   wish.addEventListener("change", async () => {
     place.setAttribute("aria-busy", "true");
+    const isWanted = wish.checked;
     try {
-      await (wish.checked ? keep() : dropCertificate(number));
+      await (isWanted ? keep() : dropCertificate(number));
     } catch {
-      wish.checked = !wish.checked;
+      wish.checked = !isWanted;
     }
     place.removeAttribute("aria-busy");
   });

@@ -123,10 +123,11 @@ export const keepForm = async (item, language) => {
 // a kept page has a single language. After a change of language, fetch it again for use without a network
 export const speak = async (language) => {
   const cache = await cacheOfTheApp();
-  const kept = await cache?.match(OFFLINE);
-  if (!kept || kept.headers.get("Content-Language") === language) return;
-  // the page that shows whether this is done comes last, since the visitor may go on at any moment
-  for (const address of [...(await formsIn(cache)), OFFLINE]) await fetchInto(cache, address, language);
+  // look at each page, since the visitor may have gone on before all were fetched
+  for (const address of cache ? [OFFLINE, ...(await formsIn(cache))] : []) {
+    const kept = await cache.match(address);
+    if (kept && kept.headers.get("Content-Language") !== language) await fetchInto(cache, address, language);
+  }
 };
 
 // the items whose forms can be filled in without a network

@@ -21,7 +21,12 @@ const fillIn = async (account) => {
   for (const [name, values] of Object.entries(draft.fields)) show(form, name, values);
 
   // in another tab, this person may have signed out since, or another one may have signed in
-  const keepOrLeave = async () => (await lastAccount() === account ? keep(draft) : location.replace("/app/"));
+  const keepOrLeave = async () => {
+    if (await lastAccount() === account) return keep(draft);
+    // the next page may take long. The form's status is hidden with it
+    form.hidden = true;
+    return location.replace("/app/");
+  };
 
   // returns true if everything that was typed has been sent
   const send = async () => {

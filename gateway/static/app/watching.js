@@ -4,6 +4,9 @@ import { drop, keep, keptOf } from "./device.js";
 import { show } from "./fields.js";
 import { noteAnswers } from "./lost.js";
 
+// the form's own script runs after this one, and perhaps much later
+const formIsReady = new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
+
 // Puts answers that this device has kept back into the form. The form's script then saves them, as if they were typed.
 const putBack = (form, fields) => {
   for (const [name, values] of Object.entries(fields)) {
@@ -71,6 +74,7 @@ export const watch = async (form, account, kept) => {
     sayKept(event);
   });
 
+  await formIsReady;
   // continue the page where the answers were typed, so that they are never in conflict with its saves
   const before = await keptOf(account, id);
   if (before?.page) Object.assign(form.dataset, { page: before.page, saves: (before.saves ?? 0) + 1 });
