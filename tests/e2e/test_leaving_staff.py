@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 import threading
+import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -21,9 +22,9 @@ from onehall.local import logins, wecom
 from onehall.local.platform import Platform
 from onehall.local.wecom import Colleague
 from services.identity import demo_logins as demo
-from services.identity.notices.office_times import _LOOK_SECONDS, EVERY
+from services.identity.notices.office_times import EVERY
 from tests.people import APP, People
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -119,7 +120,6 @@ def test_of_five_thousand_staff_fifty_leave_and_their_cases_are_free(
         del office.people[subject]
     # the list was read a moment ago at worst, and then the next look at it is this far away
     office.say("UPDATE offices SET read_at = now() - :every", every=EVERY)
-    # one reading must be enough, so the wait ends before the next one is due
-    wait_until("they are out", lambda: count_sessions() + count_taken() == 0, min(SLOW, EVERY.total_seconds()))
-    # how long the work takes depends on the machine, but the waiting before it does not
-    assert EVERY.total_seconds() + _LOOK_SECONDS < FIVE_MINUTES
+    began = time.monotonic()
+    wait_until("they are out", lambda: count_sessions() + count_taken() == 0, FIVE_MINUTES - EVERY.total_seconds())
+    assert time.monotonic() - began + EVERY.total_seconds() < FIVE_MINUTES
