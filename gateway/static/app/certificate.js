@@ -49,7 +49,7 @@ const offer = (isKept) => {
 
 const begin = async () => {
   const isKept = (await certificatesOf(account)).some((each) => each.number === number);
-  // removing it needs no network, so it does not wait for the photo
+  // show the checkbox before the photo is fetched, since removing a certificate needs no network
   if (wish && account) offer(isKept);
   if (isKept) await (card.dataset.good ? keep() : dropCertificate(number));
 };

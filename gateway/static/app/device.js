@@ -52,7 +52,7 @@ export const keepCertificate = async (certificate) =>
   saveCertificates([certificate, ...(await otherCertificates(certificate.number))]);
 export const dropCertificate = async (number) => saveCertificates(await otherCertificates(number));
 
-// one transaction, since the page may be left at any moment
+// This is one transaction, since the visitor may leave the page at any moment.
 export const noteAccount = (account) => within("facts", "readwrite", (facts) => {
   facts.get("account").onsuccess = ({ target }) => { if (target.result !== account) facts.put([], CERTIFICATES); };
   return facts.put(account, "account");
@@ -107,7 +107,7 @@ const fetchInto = async (cache, address, language) => {
     const kept = await Promise.all(linked.map((file) => cache.match(file)));
     if (!kept.every(Boolean)) return;
   }
-  // a gateway that is being replaced says nothing about the page, so the kept one stays
+  // only 404 means that the page is gone. After another error, the kept page stays
   if (!answer.ok && answer.status !== 404) return;
   await cache.delete(address);
   if (answer.ok) await cache.put(address, answer);

@@ -23,7 +23,7 @@ const fillIn = async (account) => {
   // in another tab, this person may have signed out since, or another one may have signed in
   const keepOrLeave = async () => {
     if (await lastAccount() === account) return keep(draft);
-    // the next page may take long. The form's status is hidden with it
+    // hide this person's answers at once, since the next page may load slowly
     form.hidden = true;
     return location.replace("/app/");
   };

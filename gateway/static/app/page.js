@@ -71,7 +71,7 @@ const prepareWorker = async () => {
 
 const begin = async () => {
   offerToInstall();
-  // on a bad network this takes minutes. Meanwhile the device must know who has it, and keep what they type
+  // on a bad network this may take minutes. Meanwhile the device must know who is signed in, and keep what they type
   const prepared = prepareWorker();
   if (!account) return;
   // the gateway has answered, so it also has the answers that were sent with the former page
