@@ -13,7 +13,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 from cli.demo import ITEM, PASSWORD, SECRET
 from cli.oidc import Client, SignInFailed, sign_in
 from onehall.local.platform import Platform
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 from tests.unit.files import picture
 
 TEST_SECONDS = 240
@@ -30,7 +30,7 @@ class People:
 
     def sign_in(self, username: str) -> OAuth2Client:
         if username not in self._signed_in:
-            signed_in = wait_until(f"{username} is signed in", lambda: self._try_to_sign_in(username), SLOW)
+            signed_in = wait_until(f"{username} is signed in", lambda: self._try_to_sign_in(username))
             self._signed_in[username] = signed_in
         return self._signed_in[username]
 

@@ -14,6 +14,10 @@ from typing import IO, TypeVar
 
 T = TypeVar("T")
 
+SLOW = 120
+"""The timeout in seconds of every wait that expects success. It is generous, because it costs nothing when the test
+passes, and a busy machine is slow."""
+
 
 @contextmanager
 def running(
@@ -44,7 +48,7 @@ def kill(process: subprocess.Popen[bytes]) -> None:
         process.wait()
 
 
-def wait_until(what: str, holds: Callable[[], T], seconds: float = 30) -> T:
+def wait_until(what: str, holds: Callable[[], T], seconds: float = SLOW) -> T:
     """Call the function `holds` again and again until its answer is true, and return that answer. If this takes too
     long, raise an error. `what` is the text that the error shows."""
     deadline = time.monotonic() + seconds
@@ -53,10 +57,6 @@ def wait_until(what: str, holds: Callable[[], T], seconds: float = 30) -> T:
             raise AssertionError(f"not within {seconds} s: {what}")
         time.sleep(0.05)  # look again soon, and do not guess how long it takes
     return answer
-
-
-SLOW = 120
-"""How many seconds to wait for something that needs the start of a process, on a busy machine."""
 
 
 class Failpoint:

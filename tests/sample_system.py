@@ -17,7 +17,7 @@ from cli.demo import SECRET
 from onehall.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM
 from tests.people import People
-from tests.processes import SLOW, kill, wait_until
+from tests.processes import kill, wait_until
 from tests.unit.files import PDF
 
 ITEM = "birth-registration"
@@ -113,5 +113,5 @@ def assign(people: People, filed: Sequence[httpx2.Response]) -> list[str]:
             asked = {"to": [CASE_SYSTEM], "cases": wanted}
             return people.sign_in("supervisor").post("/api/v1/cases/assignments", json=asked).is_success
 
-        wait_until("they are assigned", try_once, SLOW)
+        wait_until("they are assigned", try_once)
     return [case["number"] for case in cases]

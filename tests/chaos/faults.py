@@ -143,7 +143,7 @@ def restart_one_by_one(platform: Platform, name: str) -> None:
         def is_back(program: Program = program, before: int = before) -> bool:
             return platform.states()[program.name]["pid"] not in (0, before) and platform.is_ready(program)
 
-        wait_until(f"{program.name} is ready again", is_back, 60)
+        wait_until(f"{program.name} is ready again", is_back)
 
 
 def readiness(platform: Platform, name: str) -> set[int | None]:

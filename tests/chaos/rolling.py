@@ -150,7 +150,7 @@ class Rolling:
         """Start one more replica of each, and return when all of them work."""
         new = {name: self._launch(release, name) for name in names}
         for name, replica in new.items():
-            wait_until(f"{name} is ready", replica.is_ready, SLOW)
+            wait_until(f"{name} is ready", replica.is_ready)
             self._replicas[name].append(replica)
             if name in self._balancers:
                 self._balancers[name].add(replica.address)

@@ -21,7 +21,7 @@ from tests.conftest import PORT, STATE
 from tests.ledger import Ledger
 from tests.people import People
 from tests.platforms import fresh
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 from tests.unit.files import picture
 
 pytestmark = pytest.mark.slow
@@ -67,7 +67,7 @@ def handing_in(people: People) -> Iterator[set[str]]:
     with ThreadPoolExecutor(1) as pool:
         working = pool.submit(hand_in)
         try:
-            wait_until("a photo is there", lambda: kept or working.done(), SLOW)
+            wait_until("a photo is there", lambda: kept or working.done())
             yield kept
         finally:
             over.set()
@@ -94,7 +94,7 @@ def test_a_backup_under_load_loses_and_doubles_nothing_and_gives_no_number_again
         assert "is lost" in told
         platform.up()
         ledger = Ledger(platform, {})
-        wait_until("the relays have made every queue anew", lambda: has_queues(ledger), SLOW)
+        wait_until("the relays have made every queue anew", lambda: has_queues(ledger))
         there = {number for (number,) in ledger.query("cases", "SELECT number FROM cases")}
         assert before <= there
         assert there & given < given, "what came after the backup is lost, as it says"

@@ -11,7 +11,7 @@ import pytest
 from onehall.local.platform import Platform
 from tests.chaos.faults import await_all, kill_one
 from tests.people import People
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 from tests.sample_system import ITEM, assign, working
 
 CASES, KILLS = 1_000, 50
@@ -31,10 +31,10 @@ def test_each_of_a_thousand_cases_has_one_decision_one_note_and_one_file(
         numbers = assign(people, filed)
         for kills in range(KILLS):
             enough = CASES * kills // KILLS
-            wait_until("it goes on", lambda enough=enough: system.count_decided(numbers) > enough, SLOW)
+            wait_until("it goes on", lambda enough=enough: system.count_decided(numbers) > enough)
             system.kill()
             kill_one(platform, ALSO_KILLED[kills % len(ALSO_KILLED)], random)
             system.start()
         await_all(platform)
-        wait_until("all are decided", lambda: system.count_decided(numbers) == CASES, SLOW)
+        wait_until("all are decided", lambda: system.count_decided(numbers) == CASES)
         assert system.effects(numbers) == {(1, 1, 1): CASES}, system.log()

@@ -77,7 +77,7 @@ def a_poisoned_acceptance(platform, people, ledger, folder, *changes):
         poison.write_text(number)
         people.close(number)
         people.close(other)
-        wait_until("the poisoned event is a dead letter", lambda: ledger.dead_letters() == 1, 60)
+        wait_until("the poisoned event is a dead letter", lambda: ledger.dead_letters() == 1)
         wait_until("the other case goes on", lambda: "case.approved" in told(ledger, other))
         yield number, other
 
@@ -139,7 +139,7 @@ def file_and_kill_the_frozen_broker(platform, people, ledger, module, published)
             os.kill(platform.pids("broker")[0], signal.SIGKILL)
         platform.start("broker")
         later = people.file_until_answered()
-        wait_until("what comes later is handled", lambda: not ledger.lost("notify", {later}), 60)
+        wait_until("what comes later is handled", lambda: not ledger.lost("notify", {later}))
     return number, later
 
 

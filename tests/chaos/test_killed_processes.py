@@ -27,7 +27,7 @@ from tests.chaos.faults import (
 from tests.chaos.load import HONEST, under_load
 from tests.mails import mails_of
 from tests.people import department
-from tests.processes import SLOW, Failpoint, kill, running, wait_until
+from tests.processes import Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -57,7 +57,7 @@ def _ask_until(failpoint, people, key):
         assert people.file(key=key).status_code in (httpx2.codes.CREATED, httpx2.codes.SERVICE_UNAVAILABLE)
         return failpoint.is_reached
 
-    wait_until("it stands there", ask, SLOW)
+    wait_until("it stands there", ask)
 
 
 @pytest.mark.long
@@ -107,7 +107,7 @@ def test_a_consumer_killed_between_commit_and_ack(platform, people, ledger, tmp_
         return failpoint.is_reached
 
     with running([f"services.{service}"], beside(platform, service), **failpoint.environment) as consumer:
-        wait_until("one stands between commit and ack", one_reaches_it, SLOW)
+        wait_until("one stands between commit and ack", one_reaches_it)
         kill(consumer)
     ledger.require_one_effect_each(filed)
 
@@ -203,7 +203,7 @@ def test_registers_are_asked_though_their_asker_is_killed_between_answer_and_mar
         " WHERE outcome IS NULL AND number = ANY(%s)",
         filed,
     )
-    wait_until("none is lost", lambda: len(answers()) == len(filed), 60)
+    wait_until("none is lost", lambda: len(answers()) == len(filed))
     outcomes = "SELECT outcome, count(*) FROM registry_questions WHERE number = ANY(%s) GROUP BY outcome"
     assert ledger.query("cases", outcomes, filed) == [("provided", len(filed))]
     assert set(answers().values()) == {1}, "none is answered twice"
@@ -225,8 +225,8 @@ def test_a_killed_sender_loses_no_mail_and_repeats_only_what_it_did_not_mark(pla
         f"<{row[0]}@"
         for row in ledger.query("notify", "SELECT id FROM deliveries WHERE number = %s AND channel = 'mail'", number)
     }
-    wait_until("the mail arrives", lambda: {key.partition("@")[0] + "@" for key in mails_of(platform)} >= ids, 60)
+    wait_until("the mail arrives", lambda: {key.partition("@")[0] + "@" for key in mails_of(platform)} >= ids)
     if point == "notify.sent":
         # which mail it was does not matter: one that waited from before may have been the first
-        wait_until("a mail is sent again", lambda: any(key in sent for key in mails_of(platform) - sent), 60)
+        wait_until("a mail is sent again", lambda: any(key in sent for key in mails_of(platform) - sent))
     ledger.require_one_effect_each({number})

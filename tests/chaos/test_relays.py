@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.chaos.faults import beside, in_place_of, stopped
-from tests.processes import SLOW, Failpoint, kill, running, wait_until
+from tests.processes import Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -23,7 +23,7 @@ def test_transactions_that_commit_in_reverse_order_of_their_ids_are_both_publish
     with ThreadPoolExecutor(1) as asking, in_place_of(platform, "cases", module, failpoint) as first:
         key = str(uuid.uuid4())
         # the first answer takes long, because the service loads its catalogue
-        wait_until("it answers", lambda: citizen.get("/api/v1/items?q=permit").is_success, SLOW)
+        wait_until("it answers", lambda: citizen.get("/api/v1/items?q=permit").is_success)
         # asked only once: both processes get calls in turn, and the other one has to get the later filing
         asked = asking.submit(people.file, key=key)
         failpoint.wait()

@@ -77,7 +77,7 @@ def test_a_process_that_is_gone(platform: Platform, people: People) -> None:
 def test_a_process_that_ends_again_and_again_stands_in_the_status(platform: Platform, people: People) -> None:
     victim = platform.pids("notify")[0]
     os.kill(victim, signal.SIGKILL)
-    wait_until("supervisor has started it again", lambda: victim not in platform.pids("notify"), SLOW)
+    wait_until("supervisor has started it again", lambda: victim not in platform.pids("notify"))
     platform.start("notify")
     status = [sys.executable, "-m", "onehall.local", "status", "--state", str(platform.state.folder)]
     done = subprocess.run(status, cwd=ROOT, capture_output=True, text=True, check=False)
@@ -94,7 +94,7 @@ def test_a_broker_that_is_gone(platform: Platform, people: People) -> None:
         assert (code, lines["outbox of cases"]["waiting"] > 0) == (2, True)
         assert ask(platform, "case", "show", number)[1]["1 case.submitted"]["says"].startswith("not published yet")
     require_well(platform)
-    wait_until("all have heard of the case", lambda: has_arrived(platform, number), SLOW)
+    wait_until("all have heard of the case", lambda: has_arrived(platform, number))
     assert pids(platform) == before
 
 

@@ -21,7 +21,7 @@ from tests.ledger import Ledger
 from tests.mails import mails_of
 from tests.people import People
 from tests.platforms import fresh
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
@@ -75,7 +75,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_doubles_nothing(
             load.open_all()
             load.require_answers()
             assert not load.missing
-            wait_until("outboxes, parking and queues are empty", Ledger(platform, {}).is_quiet, SLOW)
+            wait_until("outboxes, parking and queues are empty", Ledger(platform, {}).is_quiet)
             dead = run_command(platform.environment, "events", "list-dead").splitlines()
             types = {line.split("\t")[2] for line in dead}
             assert not types & {*old.events}, "a former program could not read what it knew"
@@ -107,7 +107,7 @@ def require_one_mail_each(platform, ledger, cases):
     )
     told = {f"<{id_}@onehall.example>" for (id_,) in ledger.query("notify", statement, list(cases))}
     assert len(told) >= len(cases)
-    wait_until("every mail has arrived", lambda: mails_of(platform).keys() >= told, SLOW)
+    wait_until("every mail has arrived", lambda: mails_of(platform).keys() >= told)
     assert set(mails_of(platform).values()) == {1}, "a mail came twice"
 
 

@@ -50,7 +50,7 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
             processes.end(new.programs.keys() - old.programs.keys())
             load.wait_for_more(4, SLOW)
         assert httpx2.codes.INTERNAL_SERVER_ERROR not in load.answers
-        wait_until("outboxes, parking and queues are empty", ledger.is_quiet, SLOW)
+        wait_until("outboxes, parking and queues are empty", ledger.is_quiet)
         dead = run_command(platform.environment, "events", "list-dead").splitlines()
         assert not {line.split("\t")[2] for line in dead} & {*old.events}, "it could not read what it knew"
 

@@ -15,7 +15,7 @@ from onehall.local import health
 from onehall.local.platform import Platform
 from tests.chaos.faults import programs_of, stopped
 from tests.debian_servers import free_port, require_installed
-from tests.processes import SLOW, running, wait_until
+from tests.processes import running, wait_until
 
 ALONE = ("gateway", "relay-cases", "sender-notify")
 """These processes run on this host only. Of the services it has one more replica each."""
@@ -61,7 +61,7 @@ class Host:
                 stack.enter_context(running(list(program.command[2:]), own))
             for name, port in self._ports.items():
                 ready = programs_of(platform, name)[0].ready or "/healthz"
-                wait_until(f"{name} can work", partial(health.answers, port, ready), SLOW)
+                wait_until(f"{name} can work", partial(health.answers, port, ready))
             yield
 
 

@@ -29,7 +29,7 @@ from tests.compose.composed import Composed
 from tests.compose.containers import CHECKOUT, OTHERS, run
 from tests.compose.stand_ins import LEFT_OUT
 from tests.id_numbers import new_id_number
-from tests.processes import SLOW, running, wait_until
+from tests.processes import running, wait_until
 
 BASE = "http://127.0.0.1:8000"
 PASSWORD = f"{secrets.token_hex(6)} {secrets.token_hex(4)}"
@@ -106,7 +106,7 @@ class FirstHour:
         assert 'name="email"' in asked
         assert 'name="phone"' not in asked, "a trial platform sends no text messages"
         _post(self.citizen, "/register", email=CITIZEN)
-        code = wait_until("the mail is there", self._code_in_mail, 60)
+        code = wait_until("the mail is there", self._code_in_mail)
         _post(self.citizen, "/register/codes?by=email", email=code)
         details = {"name": "陈晓明", "id_number": new_id_number(), "password": PASSWORD}
         _post(self.citizen, "/register/details", **details)
@@ -147,7 +147,7 @@ class FirstHour:
         command += ["--client-id", program, "--amqp-uri", "amqps://127.0.0.1:5671/"]
         given = {"ONEHALL_CLIENT_SECRET": secret, "SSL_CERT_FILE": str(self.authorities)}
         with running(command, given):
-            wait_until("the program listens", lambda: self._consumers_of("dept.civil-affairs.all") == "1", SLOW)
+            wait_until("the program listens", lambda: self._consumers_of("dept.civil-affairs.all") == "1")
 
     def _consumers_of(self, queue: str) -> str | None:
         listed = self.composed.exec("rabbitmq", "rabbitmqctl", "--quiet", "list_queues", "name", "consumers")
@@ -162,7 +162,7 @@ class FirstHour:
             if not target.startswith("127.0.0.1"):
                 self.composed.ask("prometheus", f"http://{target}/metrics")
         if "prometheus" not in LEFT_OUT:
-            wait_until("nothing is missed", lambda: self._answer("onehall:expected") and not self._missed(), SLOW)
+            wait_until("nothing is missed", lambda: self._answer("onehall:expected") and not self._missed())
 
     def _missed(self) -> list[Any]:
         return [*self._answer("onehall:missing"), *self._answer("up == 0")]

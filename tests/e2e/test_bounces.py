@@ -10,7 +10,7 @@ from chassis.database import Database
 from cli.demo import PASSWORD
 from tests import dovecot
 from tests.bounces import ADDRESS, report
-from tests.processes import SLOW, running, wait_until
+from tests.processes import running, wait_until
 from tests.sent_mails import mails
 
 pytestmark = pytest.mark.slow
@@ -48,7 +48,7 @@ def test_who_cannot_be_reached_reads_it_once_after_signing_in(platform, people, 
             "ONEHALL_HTTP_PORT": "0",
         }
         with running(["services.notify.sender"], platform.environment, **settings):
-            wait_until("the report is handled", lambda: mailbox.count_unseen() == 0, SLOW)
+            wait_until("the report is handled", lambda: mailbox.count_unseen() == 0)
 
     base = platform.environment["ONEHALL_BASE_URL"]
     with httpx2.Client(base_url=base, follow_redirects=True, timeout=30) as browser:

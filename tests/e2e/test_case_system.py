@@ -9,7 +9,7 @@ import pytest
 
 from onehall.local.platform import Platform
 from tests.people import People
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 from tests.sample_system import ITEM, assign, working
 
 CASES = 12
@@ -21,8 +21,8 @@ def test_each_case_has_one_decision_one_note_and_one_file(platform: Platform, pe
     with working(platform, tmp_path) as system:
         numbers = assign(people, [people.file(item=ITEM) for _ in range(CASES)])
         for decided in range(1, CASES, 3):
-            wait_until("it decides", lambda decided=decided: system.count_decided(numbers) >= decided, SLOW)
+            wait_until("it decides", lambda decided=decided: system.count_decided(numbers) >= decided)
             system.kill()
             system.start()
-        wait_until("all are decided", lambda: system.count_decided(numbers) == CASES, SLOW)
+        wait_until("all are decided", lambda: system.count_decided(numbers) == CASES)
         assert system.effects(numbers) == {(1, 1, 1): CASES}, system.log()

@@ -15,7 +15,7 @@ from cli.demo import ITEM, PASSWORD
 from gateway.languages import CATALOGUES, LANGUAGES, Catalogue
 from tests.browsers import CHROMIUM, SHARED
 from tests.e2e.test_sign_in import RP_TEST, authorization_url
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 NARROW, PHONE, WIDE = {"width": 320, "height": 640}, {"width": 390, "height": 844}, {"width": 1280, "height": 900}
 SECONDS = 15
@@ -142,7 +142,7 @@ def sign_out_online(phone: Page) -> None:
         phone.goto("/app/me")
         return phone.get_by_role("button", name=words_of(phone)("sign-out.button"), exact=True).is_visible()
 
-    wait_until("the browser has noticed the network", is_online, SLOW)
+    wait_until("the browser has noticed the network", is_online)
     press(phone, "sign-out.button")
 
 

@@ -19,7 +19,7 @@ from tests.documents import checked
 from tests.e2e.test_pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - two are fixtures
 from tests.kiosks import at_kiosk
 from tests.people import People
-from tests.processes import SLOW, Failpoint, running, wait_until
+from tests.processes import Failpoint, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -41,7 +41,7 @@ def sealed(people: People, number: str) -> bytes:
             return None
         return answer.raise_for_status().content
 
-    return wait_until("the document is sealed", ask, SLOW)
+    return wait_until("the document is sealed", ask)
 
 
 def test_a_citizen_gets_a_document_that_counts_everywhere(

@@ -31,7 +31,7 @@ from tests.case_systems import OFFICIAL, api_of, register_system
 from tests.chaos.faults import in_place_of
 from tests.command_line import standard_input
 from tests.people import People
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 from tests.sample_system import DOCUMENT, ITEM
 from tests.transactions import SHIPPED, opened
 from tests.unit.files import PDF
@@ -189,14 +189,13 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     me = people.sign_in(office.officer).get("/oauth/userinfo").raise_for_status().json()["sub"]
     listed = "SELECT FROM deliveries WHERE recipient = :me AND event = :event AND number = ANY (:numbers)"
     values = {"me": me, "event": OF_NOBODY, "numbers": numbers}
-    wait_until("all wait for the morning", lambda: len(office.ask("notify", listed, **values)) == len(numbers), SLOW)
+    wait_until("all wait for the morning", lambda: len(office.ask("notify", listed, **values)) == len(numbers))
     morning = "UPDATE schedule SET due_at = now(), next_at = now() WHERE name = :name AND key = :me RETURNING 1"
     assert office.ask("notify", morning, name=WORK_DIGEST, me=me)
     address = f"{office.officer}@example.org"
     [warning] = wait_until(
         "the officer is warned",
         lambda: [mail for mail in mails.read() if address in mail.to and waiting in mail.text],
-        SLOW,
     )
     assert [number for number in numbers if number in warning.text] == numbers
 
@@ -207,7 +206,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
         inbox = people.sign_in("supervisor").get("/api/v1/inbox").raise_for_status().json()["items"]
         return {message["number"] for message in inbox if message["event"] == "case.escalated"}
 
-    wait_until("the supervisor is told", lambda: escalated() >= set(numbers), SLOW)
+    wait_until("the supervisor is told", lambda: escalated() >= set(numbers))
 
     # the pages say since when it is silent, and the officer takes all cases back
     silent = "UPDATE case_staff SET seen_at = seen_at - interval '3 days' WHERE subject = :system RETURNING seen_at"

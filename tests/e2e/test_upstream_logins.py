@@ -55,7 +55,7 @@ def open_sign_in(phone: Page, target: str, button: str) -> None:
         phone.goto(f"/login/start?next={target}")
         return phone.get_by_role("button", name=button).count() > 0
 
-    wait_until("the button", is_there, 60)
+    wait_until("the button", is_there)
 
 
 def count_what_people_do(phone: Page, issuer: str) -> Counter[str]:

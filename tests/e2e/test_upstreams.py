@@ -48,7 +48,7 @@ class City:
         with httpx2.Client(timeout=30) as browser:
             page = self.sign_in_page(browser).url
             # each replica of `identity` learns of it by itself, and they answer in turn
-            wait_until("the button", lambda: all(self.name in browser.get(page).text for _ in range(6)), 60)
+            wait_until("the button", lambda: all(self.name in browser.get(page).text for _ in range(6)))
 
     def sign_in_page(self, browser: httpx2.Client) -> httpx2.Response:
         return browser.get(f"{self.base}/login/start?next=/cases", follow_redirects=True)

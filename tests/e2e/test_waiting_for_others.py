@@ -23,7 +23,7 @@ from onehall.local.platform import Platform
 from services.identity.notices.registers import MOST
 from tests.id_numbers import new_id_number
 from tests.integration.test_upstream_questions import Login
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -103,7 +103,7 @@ def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, onehall, netw
         other, before = Visitor(issuer, network), login.tokens
         form = other.open_form()
         with at_once(crowd) as coming:
-            wait_until("all wait there", lambda: login.tokens >= before + WAITING or gone(coming), SLOW)
+            wait_until("all wait there", lambda: login.tokens >= before + WAITING or gone(coming))
             other.send_password(form)
             is_first = not gone(coming)
         # on a busy machine, the gateway may be the first to give up
@@ -135,7 +135,7 @@ def test_a_population_register_that_hangs_holds_up_nobody_else(issuer, platform,
         form = other.open_form()
         with at_once([partial(check, each) for each in crowd]) as checked:
             # whoever comes when too many wait is told so at once
-            wait_until("all others wait", lambda: gone(checked), SLOW)
+            wait_until("all others wait", lambda: gone(checked))
             other.send_password(form)
             is_first = gone(checked) == 1
         assert {each.result().status_code for each in checked} == {503}

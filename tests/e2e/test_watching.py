@@ -18,7 +18,7 @@ from onehall.local import watching
 from onehall.local.platform import Platform
 from tests.debian_servers import free_port, require_installed, running
 from tests.people import People
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 PROGRAM = Path(shutil.which("prometheus") or "/usr/bin/prometheus")
 
@@ -63,7 +63,7 @@ def test_every_process_is_watched_and_none_is_missed(ask: Ask, platform: Platfor
     def healths() -> set[str]:
         return {target["health"] for target in ask("targets", state="active")["activeTargets"]}
 
-    wait_until("every process answers", lambda: healths() == {"up"}, SLOW)
+    wait_until("every process answers", lambda: healths() == {"up"})
     wait_until("the rules have looked", lambda: ask("query", query="onehall:expected")["result"])
     wait_until("nothing is missed", lambda: not ask("query", query="onehall:missing")["result"])
     groups = ask("rules")["groups"]
@@ -76,10 +76,10 @@ def test_the_dashboard_has_something_to_show_after_the_demo(ask: Ask, platform: 
         for name, value in platform.environment.items():
             patch.setenv(name, value)
         # Prometheus must have asked once before, or it does not see how much the counters grow
-        wait_until("the door was asked", lambda: ask("query", query="onehall_acts_total")["result"], SLOW)
+        wait_until("the door was asked", lambda: ask("query", query="onehall_acts_total")["result"])
         play_story(platform.environment["ONEHALL_BASE_URL"])
     for query in queries():
-        wait_until(query, lambda query=query: ask("query", query=query.replace(WINDOW, "2m"))["result"], SLOW)
+        wait_until(query, lambda query=query: ask("query", query=query.replace(WINDOW, "2m"))["result"])
 
 
 @pytest.mark.slow
@@ -92,10 +92,10 @@ def test_a_process_that_has_ended_is_named_and_what_waits_for_it_is_known(
     platform.stop("sender-notify")
     try:
         people.file().raise_for_status()
-        wait_until("it is missed", lambda: missed() == ["sender-notify"], SLOW)
+        wait_until("it is missed", lambda: missed() == ["sender-notify"])
         # `notify` reports this itself, because the messages wait in its database
         waits = 'max(onehall_deliveries_oldest_seconds{process="notify"}) > 0'
-        wait_until("its work is known", lambda: ask("query", query=waits)["result"], SLOW)
+        wait_until("its work is known", lambda: ask("query", query=waits)["result"])
     finally:
         platform.start("sender-notify")
-    wait_until("it is back", lambda: not missed(), SLOW)
+    wait_until("it is back", lambda: not missed())

@@ -12,7 +12,7 @@ from contracts.dead_letters import id_in
 from contracts.envelope import REPLAY_HEADER, Envelope
 from contracts.events import CaseAccepted
 from tests.integration.subscriptions import Subscription, messages
-from tests.processes import SLOW, Failpoint, kill, running, wait_until
+from tests.processes import Failpoint, kill, running, wait_until
 
 RELAY = ["tests.integration.quick_relay", "cases"]
 
@@ -121,7 +121,7 @@ def test_who_puts_back_thousands_sees_how_far_it_is_and_delays_no_changed_filter
         subscription.change("case.closed")
         wait_until("the filter is changed", lambda: read("SELECT every(until IS NOT NULL) FROM former_filters"))
         assert done_of(cases_database, request) is None
-        wait_until("all are done", lambda: done_of(cases_database, request) == "1500", SLOW)
+        wait_until("all are done", lambda: done_of(cases_database, request) == "1500")
 
 
 @pytest.mark.slow

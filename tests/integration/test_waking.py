@@ -34,7 +34,7 @@ def test_a_new_row_wakes_the_timer_also_on_a_new_connection(servers, cursor, tmp
 
     with running(SERVICE, servers.environment, ONEHALL_HTTP_PORT=str(servers.ports["notify"]), RUNS=str(runs)):
         # the timer runs once when it begins to listen, because rows may have arrived before
-        wait_until("it listens", lambda: count() == 1, 60)
+        wait_until("it listens", lambda: count() == 1)
         for expected in (2, 3):
             cursor.execute(INSERT)
             wait_until("the row has woken it", lambda expected=expected: count() == expected)

@@ -17,7 +17,7 @@ import yaml
 from joserfc.jwk import ECKey
 
 from tests.debian_servers import free_port
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 PACKAGES = ("kubernetes-server", "kubernetes-client", "etcd")
 """The packages of conda-forge that have the programs."""
@@ -99,7 +99,7 @@ def cluster(folder: Path, programs: Path) -> Iterator[dict[str, str]]:
 
         stack.enter_context(_running(programs / "etcd", of_store, folder))
         stack.enter_context(_running(programs / "kube-apiserver", of_api, folder))
-        wait_until("Kubernetes answers", is_ready, SLOW)
+        wait_until("Kubernetes answers", is_ready)
         stack.enter_context(_running(programs / "kube-controller-manager", of_controllers, folder))
         stack.enter_context(_nodes(client))
         yield {"KUBECONFIG": str(settings), "PATH": f"{programs}:{os.environ['PATH']}"}

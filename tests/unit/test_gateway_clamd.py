@@ -45,7 +45,7 @@ def clamd() -> Iterator[Clamd]:
             [DAEMON, "--config-file", folder / "clamd.conf"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
         )
         try:
-            wait_until("clamd listens", (folder / "socket").exists, 60)
+            wait_until("clamd listens", (folder / "socket").exists)
             yield Clamd(f"{folder}/socket")
         finally:
             daemon.terminate()

@@ -67,7 +67,7 @@ def address(request: pytest.FixtureRequest, certificate: Path) -> Iterator[str]:
     )
     address = f"http{'s' if is_strict else ''}://127.0.0.1:{port}"
     try:
-        wait_until("the server answers", lambda: answers(address), 90)
+        wait_until("the server answers", lambda: answers(address))
         httpx2.put(f"{address}/{BUCKET}", verify=False).raise_for_status()
         yield address
     finally:
