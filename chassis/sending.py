@@ -21,6 +21,7 @@ from typing import Generic, TypeVar
 
 from chassis import clock, http, outside
 from chassis.database import Database, Session
+from chassis.polling import scaled
 from chassis.postgres import fault_of
 from chassis.webhooks.waiting import wait_at_most
 from contracts.errors import ServiceUnavailable
@@ -126,7 +127,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         attempts."""
         while not self._stopping:
             await self._turn_or_wait(self._most)
-            await wait_at_most(self._woken, POLL_SECONDS)
+            await wait_at_most(self._woken, scaled(POLL_SECONDS))
             await wait_at_most(self._is_urgent, self._rests_until - time.monotonic())
         if self._under_way:
             await asyncio.wait(self._under_way)

@@ -16,6 +16,7 @@ from chassis.bus import EventConsumerProvider, on_event, on_events_together
 from chassis.consumer import EventConsumer
 from chassis.database import Database
 from chassis.extensions import ServiceDatabase
+from chassis.polling import scaled
 from chassis.rpc import Rpc
 from chassis.settings import RpcSettings, Settings
 from chassis.timer import timer
@@ -144,7 +145,7 @@ class Service:
         else:
             outside.fails(outside.DATABASE, fault)
 
-    @timer(interval=15)
+    @timer(interval=scaled(15))
     def look_what_waits(self) -> None:
         with self.database.transaction() as session:
             self.measure_waiting(session)

@@ -21,6 +21,7 @@ from nameko.extensions import SharedExtension
 
 from chassis import clock, schedule
 from chassis.extensions import ServiceDatabase
+from chassis.polling import scaled
 from chassis.waking import Waker
 from contracts.errors import ServiceError
 
@@ -62,9 +63,9 @@ class ScheduleWatch(SharedExtension):
         is_any_due = True
         while True:
             if is_any_due or schedule.is_any_near():
-                time.sleep(_LOOK_SECONDS)
+                time.sleep(scaled(_LOOK_SECONDS))
             else:
-                schedule.wait_for_near(_QUIET_LOOK_SECONDS)
+                schedule.wait_for_near(scaled(_QUIET_LOOK_SECONDS))
             service = self.container.service_name
             try:
                 due = schedule.find_due(self.database.database, service, self._sleepers, clock.now())

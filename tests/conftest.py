@@ -69,7 +69,7 @@ def worker(request: pytest.FixtureRequest) -> int:
 def servers(worker: int) -> Iterator[Platform]:
     """A database server, a broker and a mail server, with migrated but empty databases. None of the platform's own
     processes run."""
-    with fresh(STATE / f"test-servers-{worker}", PORT + 4 * worker) as platform:
+    with fresh(STATE / f"test-servers-{worker}", PORT + 4 * worker, poll_scale=0.1) as platform:
         platform.up_servers()
         platform.migrate()
         yield platform
@@ -94,7 +94,7 @@ def platform(webhook_ca_file: Path, worker: int) -> Iterator[Platform]:
     with pytest.MonkeyPatch.context() as settings:
         for name, value in {"ONEHALL_WEBHOOK_CA_FILE": str(webhook_ca_file), **push_service.SETTINGS}.items():
             settings.setenv(name, value)
-        with fresh(STATE / f"test-platform-{worker}", PORT + 50 + 4 * worker, replicas=2) as platform:
+        with fresh(STATE / f"test-platform-{worker}", PORT + 50 + 4 * worker, replicas=2, poll_scale=0.2) as platform:
             settings.undo()  # the platform has read them
             # offices set these variables. The platform must ignore them here, because it talks only to this machine
             for name in ("http_proxy", "https_proxy", "ALL_PROXY"):

@@ -14,6 +14,7 @@ import httpx2
 import pika
 
 from chassis import broker, metrics, outside
+from chassis.polling import scaled
 from chassis.relay.handled import QUIET_LOOKS
 from chassis.relay.management import Management
 from chassis.relay.publisher import Publisher, connection_parameters
@@ -132,7 +133,7 @@ class Upkeep:
         self._keep_when_due()
         if not has_changed:
             return CHANGE_SECONDS
-        return 0 if self._replayer.step() or has_more else POLL_SECONDS
+        return 0 if self._replayer.step() or has_more else scaled(POLL_SECONDS)
 
     def _remove_ended(self) -> None:
         for subscription, queue in self._store.ended():
@@ -149,7 +150,7 @@ class Upkeep:
         position = self._publisher.position
         # a queue is surely empty only after so many looks (`chassis.relay.handled`)
         is_quiet = self._quiet_looks > QUIET_LOOKS and position == self._seen_position
-        if time.monotonic() - self._looked_at < (QUIET_LOOK_SECONDS if is_quiet else LOOK_SECONDS):
+        if time.monotonic() - self._looked_at < scaled(QUIET_LOOK_SECONDS if is_quiet else LOOK_SECONDS):
             return
         self._measure_replays()
         try:

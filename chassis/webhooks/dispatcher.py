@@ -20,6 +20,7 @@ from typing import TypeVar
 import psycopg2.errors
 
 from chassis import clock, failpoints, metrics, outside
+from chassis.polling import scaled
 from chassis.sealing import Seal, SealedOtherwise
 from chassis.webhooks.intake import Intake, Received, acknowledge
 from chassis.webhooks.rules import Result
@@ -95,7 +96,7 @@ class Dispatcher:
         """Wait until something happens, such as the arrival of an event. Work that becomes due by time needs no
         wake-up: the wait ends after `POLL_SECONDS` at the latest."""
         if not self._received:
-            await wait_at_most(self._woken, POLL_SECONDS if self._has_endpoints else QUIET_POLL_SECONDS)
+            await wait_at_most(self._woken, scaled(POLL_SECONDS if self._has_endpoints else QUIET_POLL_SECONDS))
 
     async def _turn(self, most: int) -> None:
         self._woken.clear()

@@ -11,6 +11,7 @@ from typing import Any
 import psycopg2
 
 from chassis import clock, metrics
+from chassis.polling import scaled
 from chassis.postgres import connect, is_read_only
 from contracts import topology
 
@@ -97,7 +98,7 @@ class Housekeeping:
                 if time.monotonic() - self._pruned >= PRUNE_SECONDS:
                     prune(cursor, self._retention_days)
                     self._pruned = time.monotonic()
-                self._stopped.wait(MEASURE_SECONDS)
+                self._stopped.wait(scaled(MEASURE_SECONDS))
         finally:
             connection.close()
 

@@ -17,6 +17,7 @@ from aio_pika.abc import AbstractChannel, AbstractConnection, AbstractIncomingMe
 from aiormq.exceptions import ConnectionInternalError
 
 from chassis import outside
+from chassis.polling import scaled
 from chassis.webhooks.store import Arrival
 from chassis.webhooks.waiting import wait_at_most
 from contracts.envelope import REPLAY_HEADER, Envelope, UnreadableEvent
@@ -101,7 +102,7 @@ class Intake:
                 await self._sync(connection)
                 outside.works(outside.BROKER)
                 # looking again after this time also finds a queue that its relay has declared meanwhile
-                await wait_at_most(self._changed, _SYNC_SECONDS if self._wanted else _QUIET_SYNC_SECONDS)
+                await wait_at_most(self._changed, scaled(_SYNC_SECONDS if self._wanted else _QUIET_SYNC_SECONDS))
         finally:
             await _close(connection)
 

@@ -47,6 +47,11 @@ OF_NO_CLASS = (
         "local runs and tests",
         "folder of a local platform; replicas of each service there; where a test stops a process",
     ),
+    (
+        ("ONEHALL_POLL_SCALE",),
+        "tests",
+        "a factor from 0.01 to 1000 for the polling intervals that tests wait for. Refused in production",
+    ),
 )
 """Settings that no class reads: their names, who reads them, and what they mean."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from functools import cache
 
+from chassis import polling
 from chassis.relay.settings import RelaySettings
 from chassis.settings import ProcessSettings, variables_of
 from chassis.webhooks.settings import WebhookSettings
@@ -45,6 +46,9 @@ def needs(process: Process) -> frozenset[str]:
     names = set(variables_of(settings_of(process)))
     if process.name in OAUTH:
         names.add("AUTHLIB_INSECURE_TRANSPORT")
+    # relays keep their intervals: if all of them polled the management plugin faster, it would keep the broker busy
+    if process.module != "chassis.relay":
+        names.add(polling.VARIABLE)
     database = process.database
     return frozenset(names | {f"ONEHALL_{database.upper()}_DATABASE_URL"} if database else names)
 

@@ -11,6 +11,7 @@ from nameko.extensions import DependencyProvider
 
 from chassis import clock, starts
 from chassis.database import Session
+from chassis.polling import scaled
 from chassis.rpc import rpc
 from chassis.timer import timer
 from contracts.actors import SYSTEM
@@ -113,6 +114,6 @@ class IdentityService(
         # do this outside the transaction, because the broker may take long to answer
         self.connection_closer.check(clients, clock.now())
 
-    @timer(interval=60)
+    @timer(interval=scaled(60))
     def judge_broker_rights(self) -> None:
         broker_rights.look(self.settings.broker_management_url.get_secret_value(), self.settings.vhost)

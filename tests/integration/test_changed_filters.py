@@ -145,8 +145,8 @@ def test_a_change_of_a_subscription_that_is_gone_holds_up_nobody(servers, cases_
 
 def test_a_change_that_takes_too_long_holds_up_nobody(servers, amqp_uri, cases_database, subscription, published):
     waits = text("SELECT count(*) FROM pg_locks WHERE relation = 'queue_positions'::regclass AND NOT granted")
-    # the lock stops the relay at its next look at the queues, and this one looks often
-    with running(["tests.integration.quick_relay", "cases"], servers.environment):
+    # the lock stops the relay at its next poll of the queues
+    with running(RELAY, servers.environment):
         subscription.go_live()
         with cases_database.transaction() as session:
             session.execute(text("LOCK TABLE queue_positions IN EXCLUSIVE MODE"))

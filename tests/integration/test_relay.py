@@ -172,7 +172,7 @@ def can_open(url: str) -> bool:
 def test_a_lost_queue_is_found_and_made_again(servers, amqp_uri):
     lost = topology.service_queue("rating", "cases")
     with (
-        running(["tests.integration.quick_relay", "cases"], servers.environment),
+        running(["chassis.relay", "cases"], servers.environment),
         pika_connection(amqp_uri) as connection,
     ):
         wait_until("the relay has declared it", lambda: _exists(connection, lost.name))

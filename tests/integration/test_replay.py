@@ -18,9 +18,9 @@ from tests.integration.subscriptions import Subscription, Writer, messages
 from tests.processes import Failpoint, kill, running, wait_until
 
 RELAY = ["chassis.relay", "cases"]
-LONGEST_LOOKS = 120
-"""How many seconds a relay may need until it knows what a queue has handled. It has to look several times at all
-queues, and other tests leave many."""
+FAST_POLLS = {"ONEHALL_POLL_SCALE": "0.02"}
+"""A relay knows what a queue has handled only after 19 polls. At this scale they still span several of the broker's
+reports, which come twice a second."""
 
 pytestmark = pytest.mark.usefixtures("no_subscriptions")
 
@@ -290,14 +290,14 @@ def test_dead_letters_of_a_lost_queue_are_heard_again(servers, subscription):
 
 @pytest.mark.slow
 def test_a_forgotten_dead_letter_of_a_lost_queue_is_heard_again_and_nothing_else(servers, cases_database, subscription):
-    with running(["tests.integration.quick_relay", "cases"], servers.environment):
+    with running(RELAY, servers.environment, **FAST_POLLS):
         subscription.go_live()
         (dead,) = subscription.file(1)
         wait_until("it is refused", subscription.refuse)
         handled = subscription.file(5)
         wait_until("the others are handled", lambda: subscription.take() == handled)
         last = {"queue": subscription.queue.name, "position": max(positions_of(subscription, 6))}
-        wait_until("the relay knows it", lambda: is_known(cases_database, last), LONGEST_LOOKS)
+        wait_until("the relay knows it", lambda: is_known(cases_database, last))
         for name in subscription.queue.parts:
             subscription.connection.channel().queue_delete(name)
         wait_until("the dead letter is heard again", lambda: dead in subscription.take())
@@ -308,13 +308,13 @@ def test_a_forgotten_dead_letter_of_a_lost_queue_is_heard_again_and_nothing_else
 
 @pytest.mark.slow
 def test_a_dead_letter_that_was_put_back_is_heard_though_only_its_queue_is_lost(servers, cases_database, subscription):
-    with running(["tests.integration.quick_relay", "cases"], servers.environment):
+    with running(RELAY, servers.environment, **FAST_POLLS):
         subscription.go_live()
         back, dead = subscription.file(2)
         wait_until("one is refused", subscription.refuse)
         wait_until("the other is refused", subscription.refuse)
         last = {"queue": subscription.queue.name, "position": max(positions_of(subscription, 2))}
-        wait_until("the relay knows it", lambda: is_known(cases_database, last), LONGEST_LOOKS)
+        wait_until("the relay knows it", lambda: is_known(cases_database, last))
         channel = subscription.connection.channel()
         letters = DeadLetters(channel, subscription.queue)
         [letter] = letters.take(Filter(event_id=back))
@@ -331,7 +331,7 @@ def test_a_dead_letter_that_was_put_back_is_heard_though_only_its_queue_is_lost(
 def test_a_service_hears_again_what_had_to_wait_for_a_dead_letter(servers, cases_database, subscription):
     """A service keeps the later events of the case, and puts them back into the queue when the first one is handled."""
     queue = topology.service_queue("rating", "cases")
-    with running(["tests.integration.quick_relay", "cases"], servers.environment):
+    with running(RELAY, servers.environment, **FAST_POLLS):
         wait_until("it is there", lambda: broker.exists(subscription.connection, queue.name))
         first, second = subscription.file_both()
         heard = set()
@@ -354,7 +354,7 @@ def test_a_service_hears_again_what_had_to_wait_for_a_dead_letter(servers, cases
 
         wait_until("one is refused and one is kept", refuse_first)
         last = {"queue": queue.name, "position": max(subscription.positions())}
-        wait_until("the relay knows it", lambda: is_known(cases_database, last), LONGEST_LOOKS)
+        wait_until("the relay knows it", lambda: is_known(cases_database, last))
         subscription.queue = queue
         live_at = subscription.live_at()
         for name in queue.parts:

@@ -14,7 +14,7 @@ from contracts.events import CaseAccepted
 from tests.integration.subscriptions import Subscription, messages
 from tests.processes import Failpoint, kill, running, wait_until
 
-RELAY = ["tests.integration.quick_relay", "cases"]
+RELAY = ["chassis.relay", "cases"]
 
 pytestmark = pytest.mark.usefixtures("no_subscriptions")
 

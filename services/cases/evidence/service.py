@@ -7,6 +7,7 @@ from typing import Any
 from chassis import clock
 from chassis.bus import on_event
 from chassis.database import Session
+from chassis.polling import scaled
 from chassis.rpc import rpc
 from chassis.schedule import Due
 from chassis.timer import on_due, timer
@@ -89,7 +90,7 @@ class EvidenceEntrypoints(CasesBase):
     def on_evidence_left(self, session: Session, due: Due) -> None:
         sharing.ask_for_next(self.within(session), due)
 
-    @timer(interval=5, ends_things=True)
+    @timer(interval=scaled(5), ends_things=True)
     def release_uncovered_evidence(self) -> None:
         """Release requests that no agreement covers any more. Every replica does this, and finds only what the others
         have left."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from chassis.polling import scaled
 from chassis.timer import timer
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.statistics import queries, store
@@ -12,7 +13,7 @@ _BATCHES_AT_ONCE = 40
 class StatisticsEntrypoints(CasesBase):
     get_case_statistics = rpc_in_transaction(queries.get_statistics)
 
-    @timer(interval=5)
+    @timer(interval=scaled(5))
     def count_figures(self) -> None:
         """Count newly published events; after an upgrade, all events ever published. One replica counts at a time."""
         for _ in range(_BATCHES_AT_ONCE):
@@ -21,7 +22,7 @@ class StatisticsEntrypoints(CasesBase):
             if counted < store.A_BATCH:
                 return
 
-    @timer(interval=15)
+    @timer(interval=scaled(15))
     def count_open_cases(self) -> None:
         with self.transaction() as tx:
             store.count_open(tx.session, tx.now)

@@ -7,6 +7,7 @@ import asyncio
 from collections.abc import Callable
 from datetime import timedelta
 
+from chassis.polling import scaled
 from contracts.errors import ServiceUnavailable
 from services.identity.staff import office_store
 from services.identity.staff.office_store import Office
@@ -23,7 +24,7 @@ async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool])
     """Ask all offices when they are due, until this is cancelled. `calls` makes the object with which functions of
     `identity` use the database, and `has_any` says whether there is an office."""
     while True:
-        await asyncio.sleep(_LOOK_SECONDS)
+        await asyncio.sleep(scaled(_LOOK_SECONDS))
         if not has_any():
             continue
         try:
