@@ -80,6 +80,8 @@ def _make(making: Making, ways: tuple[str, ...]) -> str:
         shutil.rmtree(making.folder / "python", ignore_errors=True)
     for script in (*(making.checkout / SCRIPTS).iterdir(), making.checkout / "deploy/setup/install-packages.sh"):
         shutil.copyfile(script, making.folder / script.name)
+    for changelog in making.checkout.glob("CHANGELOG*.md"):
+        shutil.copyfile(changelog, making.folder / changelog.name)
     shutil.copytree(making.checkout / "docs", making.folder / "docs")
     (making.folder / "architecture").write_text(f"{making.architecture}\n")
     return sums.write(making.folder)
