@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache
@@ -13,11 +14,11 @@ from authlib.integrations.httpx_client import OAuth2Client
 from cli.demo import ITEM, PASSWORD, SECRET
 from cli.oidc import Client, SignInFailed, sign_in
 from onehall.local.platform import Platform
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.unit.files import picture
 
 TEST_SECONDS = 240
-"""How many seconds a single test may take at most."""
+"""For how many seconds after `People.renew` nobody has to sign in again."""
 
 APP = Client("app", "http://127.0.0.1:9777/callback")
 
@@ -26,13 +27,21 @@ class People:
     def __init__(self, platform: Platform) -> None:
         self._base = platform.environment["ONEHALL_BASE_URL"]
         self._signed_in: dict[str, OAuth2Client] = {}
+        self._clients: list[OAuth2Client] = []
+        self._lock = threading.Lock()
         self.example = cache(self._example)
 
     def sign_in(self, username: str) -> OAuth2Client:
-        if username not in self._signed_in:
-            signed_in = wait_until(f"{username} is signed in", lambda: self._try_to_sign_in(username))
-            self._signed_in[username] = signed_in
-        return self._signed_in[username]
+        """Return a client of this person, whose access token is valid for at least `SLOW` seconds. A client that the
+        caller keeps for longer refreshes its token itself."""
+        with self._lock:
+            client = self._signed_in.get(username)
+            if client is None or client.token.is_expired(leeway=SLOW):
+                client = wait_until(f"{username} is signed in", lambda: self._try_to_sign_in(username))
+                client.timeout = SLOW
+                self._signed_in[username] = client
+                self._clients.append(client)
+            return client
 
     def _try_to_sign_in(self, username: str) -> OAuth2Client | None:
         try:
@@ -44,14 +53,18 @@ class People:
             raise
 
     def renew(self) -> None:
-        """Forget the sessions of people whose access token might expire during the next test. They sign in again when a
-        test needs them."""
-        for username, client in list(self._signed_in.items()):
-            if client.token.is_expired(leeway=TEST_SECONDS):
-                self._signed_in.pop(username).close()
+        """Forget the sessions that would need a new sign-in during the next test. This is for tests that break the
+        platform, because nobody can sign in while it is down."""
+        self.forget(*(name for name, each in self._signed_in.items() if each.token.is_expired(TEST_SECONDS + SLOW)))
+
+    def forget(self, *usernames: str) -> None:
+        """Close the clients of these people. They sign in again when a test needs them."""
+        for username in usernames:
+            if client := self._signed_in.pop(username, None):
+                client.close()
 
     def leave(self) -> None:
-        for client in self._signed_in.values():
+        for client in self._clients:
             client.close()
 
     def file(self, username: str = "citizen", item: str = ITEM, key: str | None = None, **more: Any) -> httpx2.Response:
@@ -91,8 +104,6 @@ class People:
 
     def file_many(self, count: int, at_once: int = 8) -> list[httpx2.Response]:
         self.example(ITEM)
-        # sign in now, because otherwise each thread would do it
-        self.sign_in("citizen")
         with ThreadPoolExecutor(at_once) as pool:
             return list(pool.map(lambda _: self.file(), range(count)))
 
@@ -124,4 +135,4 @@ def department(platform: Platform, name: str) -> httpx2.Client:
     credentials, grant = (f"dept-{name}", SECRET), {"grant_type": "client_credentials"}
     answer = httpx2.post(f"{base}/oauth/token", auth=credentials, data=grant).raise_for_status()
     headers = {"Authorization": f"Bearer {answer.json()['access_token']}"}
-    return httpx2.Client(base_url=base, headers=headers, timeout=30)
+    return httpx2.Client(base_url=base, headers=headers, timeout=SLOW)

@@ -17,20 +17,18 @@ from cli.demo import PASSWORD
 from cli.oidc import authorize
 from gateway.styles.node import node
 from tests.node import MODULES
+from tests.processes import SLOW
 
 REDIRECT_URI = "http://127.0.0.1:9666/callback"
 """The address to which the provider sends the browser back. No server listens there: the tests' browser only reads the
 address, and does not open it."""
-
-SECONDS = 60
-"""How many seconds a program of others may run. Then it is stopped."""
 
 
 class Person:
     """A person who signs in to a program and allows it to read their data. Their browser keeps its cookies."""
 
     def __init__(self, username: str = "citizen", redirect_uri: str = REDIRECT_URI) -> None:
-        self.browser = httpx2.Client(timeout=30)
+        self.browser = httpx2.Client(timeout=SLOW)
         self._username, self._redirect_uri = username, redirect_uri
 
     def open(self, url: str) -> str:
@@ -55,7 +53,7 @@ def play(program: str, open_url: Callable[[str], str], told: Callable[[Any], Non
         subprocess.Popen(
             command, cwd=MODULES.parent, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True
         ) as process,
-        _ended_after(process, SECONDS),
+        _ended_after(process, SLOW),
     ):
         assert process.stdin is not None
         assert process.stdout is not None
@@ -90,4 +88,4 @@ def _ended_after(process: subprocess.Popen[str], seconds: float) -> Any:
 
 def _text_of(errors: IO[str]) -> str:
     errors.seek(0)
-    return errors.read() or f"the program ended without a word, or took longer than {SECONDS} s"
+    return errors.read() or f"the program ended without a word, or took longer than {SLOW} s"

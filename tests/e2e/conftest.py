@@ -1,47 +1,66 @@
-"""What the tests of a whole platform share: the address, the command line, and the token by which strangers
-register."""
+"""What the tests of a whole platform share: new citizens for each module, one generous timeout, the address, the
+command line, and the token by which strangers register."""
 
 from __future__ import annotations
 
+import inspect
 import json
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from functools import partial
 
+import httpx2
 import psycopg2
 import pytest
 from playwright.sync_api import expect
 
 from onehall.local.platform import Platform
+from tests import accessibility
 from tests.command_line import run_command
+from tests.new_citizens import CITIZENS, replace_citizens
 from tests.people import People
+from tests.processes import SLOW
 from tests.strangers import Person
 
-# an element that a script adds may appear later than the page, so wait longer for it
-expect.set_options(timeout=30_000)
-
+expect.set_options(timeout=SLOW * 1000)
 
 LIMITING = ("identity", "cases", "rating")
-"""The services that limit how often somebody may try something."""
+"""The services that have rate limits."""
+
+
+@pytest.fixture(scope="module", autouse=True)
+def patient_http_clients() -> Iterator[None]:
+    """Let HTTP clients wait `SLOW` seconds instead of 5, unless they name a timeout. httpx has no setting for this, but
+    all its functions and classes share one default."""
+    default = inspect.signature(httpx2.Client).parameters["timeout"].default
+    with pytest.MonkeyPatch.context() as patch:
+        for phase in default.as_dict():
+            patch.setattr(default, phase, SLOW)
+        yield
+
+
+@pytest.fixture(scope="module", autouse=True)
+def new_citizens(platform: Platform, people: People) -> None:
+    """In each module, `citizen` and `citizen2` are new accounts."""
+    people.forget(*CITIZENS)
+    replace_citizens(platform.environment)
 
 
 @pytest.fixture(scope="module", autouse=True)
 def unused_limits(platform: Platform) -> None:
-    """Forget how often somebody has tried something. All files share the people of the demo, and together they write
-    more messages than one person may."""
+    """Reset the rate limits. Many of them count by IP address, phone number or member of staff, which modules share."""
     for service in LIMITING:
         address = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
         with closing(psycopg2.connect(address)) as connection, connection, connection.cursor() as cursor:
             cursor.execute("DELETE FROM rate_limits")
 
 
-@pytest.fixture(scope="module", autouse=True)
-def no_drafts(people: People) -> None:
-    """Delete the drafts that other files have left, since a person may have only twenty."""
-    people.renew()
-    for citizen in map(people.sign_in, ("citizen", "citizen2")):
-        for draft in citizen.get("/api/v1/drafts").raise_for_status().json()["items"]:
-            citizen.delete(f"/api/v1/drafts/{draft['id']}").raise_for_status()
+@pytest.fixture(autouse=True)
+def accessibility_check(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Tests that are marked `long` get the full accessibility check, and those of CI the quick one."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(accessibility, "is_full", request.node.get_closest_marker("long") is not None)
+        yield
 
 
 @pytest.fixture(scope="session")

@@ -7,18 +7,18 @@ from io import BytesIO
 from urllib.parse import urlsplit
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT, AxeResults
+from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 from pypdf import PdfReader
 
 from cli.demo import ITEM, PASSWORD
 from gateway.languages import CATALOGUES, LANGUAGES, Catalogue
+from tests.accessibility import NARROW, PHONE, WIDE, require_for_everybody  # noqa: F401
 from tests.browsers import CHROMIUM, SHARED
 from tests.e2e.test_sign_in import RP_TEST, authorization_url
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
+from tests.variants import ways  # noqa: F401
 
-NARROW, PHONE, WIDE = {"width": 320, "height": 640}, {"width": 390, "height": 844}, {"width": 1280, "height": 900}
-SECONDS = 15
 AS_PAGE = {"Accept": "text/html"}
 QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36"
 """The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
@@ -38,10 +38,6 @@ CHECK = """async colours => ({
 needs_chromium = pytest.mark.skipif(not CHROMIUM.exists(), reason=f"there is no {CHROMIUM}")
 pytestmark = needs_chromium
 say = CATALOGUES["en"]
-ways = pytest.mark.parametrize(
-    ("language", "scripts"), [("en", False), ("en", True), ("zh-Hans", False), ("zh-Hant", True)]
-)
-"""Runs a test in every language, with and without scripts. It is for tests of things that people do often."""
 
 
 @pytest.fixture(scope="module")
@@ -75,7 +71,7 @@ def visiting(
     )
     if not news:
         context.add_init_script("delete window.EventSource")
-    context.set_default_timeout(SECONDS * 1000)
+    context.set_default_timeout(SLOW * 1000)
     speak(context, base, language)
     yield context.new_page()
     context.close()
@@ -567,22 +563,6 @@ def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, peopl
                 assert page.url == f"{base}{address}?lang={language}"
                 assert page.locator("main .govuk-summary-list__row, main time").count() == shown
                 require_for_everybody(page, language)
-
-
-def require_for_everybody(page: Page, language: str) -> None:
-    # a browser that checks nearly every page gets axe with each of them, which is cheaper then
-    if page.evaluate("window.axe === undefined"):
-        page.evaluate(f"{AXE_SCRIPT}\n;undefined")
-    # as narrow as a wide screen with a zoom of 400 %
-    page.set_viewport_size(NARROW)
-    assert page.evaluate("document.documentElement.scrollWidth") <= NARROW["width"]
-    for size in (PHONE, WIDE):
-        page.set_viewport_size(size)
-        found = page.evaluate(CHECK, language == "en")
-        assert found["language"] == language
-        assert found["width"] <= size["width"]
-        results = AxeResults({"violations": found["violations"]})
-        assert results.violations_count == 0, results.generate_report()
 
 
 @pytest.mark.slow

@@ -21,7 +21,8 @@ from services.identity.clients.domain import SIGNING_ALGORITHMS
 from services.identity.demo import PARTICULARS
 from tests.debian_servers import free_port
 from tests.node import MODULES
-from tests.strangers import REDIRECT_URI, SECONDS, Person, play
+from tests.processes import SLOW
+from tests.strangers import REDIRECT_URI, Person, play
 
 GUIDE = Path(__file__).parents[2] / "docs" / "identity.md"
 
@@ -143,7 +144,7 @@ def test_the_example_of_the_guide_signs_somebody_in(issuer: str, onehall: Callab
         opened = run.stdout.readline().removeprefix("Open ").strip()
         try:
             assert httpx2.get(person.open(opened)).text.startswith("Signed in: ")
-            assert run.wait(SECONDS) == 0
+            assert run.wait(SLOW) == 0
         finally:
             run.kill()
 
