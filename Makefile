@@ -12,10 +12,11 @@ ARGS ?=
 BIN := .venv/bin
 LOCAL := $(BIN)/python -m onehall.local
 REQUIRE_SETUP := { test -e .venv/set-up-from || $(PYTHON) -m deploy.setup.require; }
-QUICK := tests/unit tests/contract -m "not slow and not long"
+PYTEST := $(BIN)/python -m pytest --numprocesses=2 --dist=loadscope
+# all tests that run in parallel; those of faults and deployments need the machine for themselves
+PARALLEL := tests/unit tests/contract tests/integration tests/e2e tests/released
 # runs after a failure, too, because it takes long and finds other faults
-SEARCH := $(BIN)/python -m pytest tests -m "hypothesis and not long" --hypothesis-profile=search --numprocesses=2 \
-	--dist=loadscope
+SEARCH := $(PYTEST) tests -m "hypothesis and not long" --hypothesis-profile=search
 LOCK := $(BIN)/pip-compile --quiet --generate-hashes --allow-unsafe --strip-extras --no-header --no-annotate \
 	--no-emit-index-url --no-emit-find-links --no-emit-trusted-host
 
@@ -27,10 +28,11 @@ endif
 unexport PYTHONDONTWRITEBYTECODE
 MAKEFLAGS += --no-print-directory
 .DEFAULT_GOAL := help
-.PHONY: help run up down status demo test chaos check bench lock pin setup setup-check setup-tests setup-chaos
+.PHONY: help run up down status demo test test-long chaos check bench lock pin
+.PHONY: setup setup-check setup-tests setup-long setup-chaos
 
 help: ## this list
-	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-8s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: setup ## start the platform in the foreground; Ctrl-C stops it (OBSERVE=1: with Prometheus and Alertmanager beside it)
 	@$(LOCAL) run
@@ -47,10 +49,13 @@ status: ## show every process, its port and its health, what has ended by itself
 demo: setup ## play a story over the four channels, a joint case, a cross-region one, a bad rating and sign-ins with external logins, and print them
 	@$(LOCAL) demo
 
-test: setup-tests ## run the quick tests, which need no database, or what ARGS tells pytest (ARGS=tests/integration: those with one; ARGS=tests: every one, as CI does)
-	@$(BIN)/python -m pytest --numprocesses=2 --dist=loadscope $(or $(ARGS),$(QUICK))
+test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS tells pytest (ARGS=tests: all that CI runs)
+	@$(PYTEST) $(or $(ARGS),--quick)
 
-chaos: setup-chaos ## run every long test: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes, and properties with new examples (ARGS goes to pytest, and leaves out the properties)
+test-long: setup-long ## run the variants that CI leaves out: other languages and widths, large sizes, alert rules, upgrades from older releases (ARGS: folders or files instead of all)
+	@$(PYTEST) -m long $(or $(ARGS),$(PARALLEL))
+
+chaos: setup-chaos ## run the tests of faults and deployments: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes, and properties with new examples (ARGS goes to pytest, and leaves out the properties)
 	@$(BIN)/python -m pytest tests/chaos tests/installed tests/compose tests/kubernetes -m "long or not long" -v $(ARGS); \
 	code=$$?; $(if $(ARGS),,$(SEARCH) || code=$$?;) exit $$code
 
@@ -83,6 +88,9 @@ setup-check:
 
 setup-tests:
 	@sh deploy/setup/setup.sh for-tests
+
+setup-long:
+	@sh deploy/setup/setup.sh for-long
 
 setup-chaos:
 	@sh deploy/setup/setup.sh for-chaos

@@ -5,6 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from tests.debian_servers import require_installed
+
 if TYPE_CHECKING:
     import pytest
     from playwright.sync_api import Browser, Playwright
@@ -22,6 +24,7 @@ class SharedBrowser:
 
     def open(self) -> Browser:
         if self._open is None:
+            require_installed("chromium-headless-shell fonts-noto-cjk", CHROMIUM)
             # tests without a browser need not load this
             from playwright.sync_api import sync_playwright
 

@@ -30,6 +30,13 @@ def require_installed(packages: str, *files: Path) -> None:
     pytest.skip(reason)
 
 
+def require_command(packages: str, command: str) -> Path:
+    """Return the path of a command of Debian's `packages`. If it is missing, do as `require_installed` does."""
+    path = Path(shutil.which(command) or f"/usr/bin/{command}")
+    require_installed(packages, path)
+    return path
+
+
 def free_port() -> int:
     """Return a port below those that the system assigns by itself, because such a port could be taken before we use
     it."""

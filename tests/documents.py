@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-import shutil
 import subprocess
 from pathlib import Path
 
-import pytest
-
 from onehall.local import seal_authority
+from tests.debian_servers import require_command
 
 
 def checked(document: bytes, authority: Path, folder: Path) -> str:
     """Return what `pdfsig` says of a document to somebody who trusts the authority."""
     for program, package in (("pdfsig", "poppler-utils"), ("certutil", "libnss3-tools")):
-        if shutil.which(program) is None:
-            pytest.skip(f"there is no {program}: apt-get install --no-install-recommends {package}")
+        require_command(package, program)
     trusted, file = f"sql:{folder}", folder / "document.pdf"
     file.write_bytes(document)
     if not (folder / "cert9.db").exists():

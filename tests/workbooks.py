@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import io
-import shutil
 import subprocess
 from pathlib import Path
 
-import pytest
 from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
+
+from tests.debian_servers import require_command
 
 
 def opened(file: bytes | Path) -> Worksheet:
@@ -20,9 +20,7 @@ def opened(file: bytes | Path) -> Worksheet:
 
 def by_libreoffice(file: bytes, folder: Path) -> Worksheet:
     """Let LibreOffice open a workbook and save it again."""
-    program = shutil.which("soffice")
-    if program is None:
-        pytest.skip("LibreOffice is not installed")
+    program = require_command("libreoffice-calc-nogui", "soffice")
     (folder / "made.xlsx").write_bytes(file)
     profile = f"-env:UserInstallation={(folder / 'profile').as_uri()}"
     command = [program, profile, "--headless", "--convert-to", "xlsx", "--outdir", str(folder / "saved")]

@@ -1,9 +1,9 @@
-"""`python -m deploy.setup [for-check|for-tests|for-chaos]` installs and creates everything that a checkout needs
-and does not have yet.
+"""`python -m deploy.setup [for-check|for-tests|for-long|for-chaos]` installs and creates everything that a checkout
+needs and does not have yet.
 
-Steps that do not need each other run at the same time. `for-check` includes the npm modules with the linter of the
-scripts. `for-tests` also includes programs that only tests need, if they can be installed, such as a Chromium and an
-Apache with `mod_auth_openidc`. `for-chaos` adds other browsers.
+Steps that do not need each other run at the same time. `for-check` includes the npm modules that the linter of the
+scripts and the quick tests use. The other purposes also include Debian packages that only tests need, such as Chromium
+(`debian.TOOLS`).
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import signal
 import sys
 from dataclasses import dataclass
 from importlib.util import find_spec
+from itertools import chain
 from pathlib import Path
 
 from deploy.setup import debian, environment, programs
@@ -86,8 +87,8 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
     if lacks_venv:
         await debian.install(steps, "python{}.{}-venv".format(*sys.version_info))
     async with asyncio.TaskGroup() as beside:
-        if can_install:
-            servers = (*(debian.BROKER if lacks_broker else ()), *(debian.DATABASE if lacks_database else ()))
+        servers = (*(debian.BROKER if lacks_broker else ()), *(debian.DATABASE if lacks_database else ()))
+        if can_install and (servers or for_tests_only):
             beside.create_task(provide_programs(steps, servers, for_tests_only))
         beside.create_task(provide_packages(steps, with_npm=bool(purpose)))
     if debian.lacks_database(data):
@@ -96,15 +97,24 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
         await programs.provide_geckodriver(steps)
 
 
-async def provide_programs(steps: Steps, servers: tuple[str, ...], for_tests_only: list[tuple[str, ...]]) -> None:
-    """Install the system's packages, one group after the other, because apt can do only one thing at a time."""
+async def provide_programs(steps: Steps, servers: tuple[str, ...], tools: list[tuple[str, ...]]) -> None:
+    """Install the system's packages in one run of apt. If that fails outside CI, install what can be installed: the
+    tests of a missing tool are then skipped."""
+    try:
+        await debian.install(steps, *servers, *chain.from_iterable(tools))
+    except StepFailed:
+        if os.environ.get("CI") or not tools:
+            raise
+        await provide_each(steps, servers, tools)
+
+
+async def provide_each(steps: Steps, servers: tuple[str, ...], tools: list[tuple[str, ...]]) -> None:
     if servers:
         await debian.install(steps, *servers)
-    for packages in for_tests_only:
+    for packages in tools:
         try:
             await debian.install(steps, *packages)
         except StepFailed:
-            # the tests that need the programs say themselves why they are skipped
             steps.tell(f"without {packages[0]}: its tests will be skipped")
 
 

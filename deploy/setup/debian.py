@@ -6,6 +6,7 @@ import os
 import shutil
 import subprocess
 import sys
+from dataclasses import dataclass
 from pathlib import Path
 
 from contracts.topology import SERVICES
@@ -16,29 +17,52 @@ from onehall.local.postgres_programs import find_programs, version_of_data
 
 BROKER = ("rabbitmq-server",)
 DATABASE = ("postgresql",)
-BROWSER = ("chromium-headless-shell", "fonts-noto-cjk")
-APACHE = ("apache2", "libapache2-mod-auth-openidc")
-MAILBOX = ("dovecot-imapd",)
-POOLER = ("pgbouncer",)
-NETWORKS = ("iproute2",)
-"""The package for the network namespaces in which tests/compose runs the services of docker-compose.yml."""
 
-SIGNATURES = ("poppler-utils", "libnss3-tools")
-"""The packages with which tests check the electronic seals on documents."""
+FOR_TESTS, FOR_LONG, FOR_CHAOS = "for-tests", "for-long", "for-chaos"
+PURPOSES = (FOR_TESTS, FOR_LONG, FOR_CHAOS)
+"""Each purpose needs the tools of those before it, too. The quick tests need none."""
 
-SPREADSHEETS = ("libreoffice-calc-nogui",)
-WATCH = ("prometheus", "prometheus-alertmanager")
-WEBKIT = ("webkit2gtk-driver", "xvfb")
-"""The browser that is most like Safari. It needs a screen, which `xvfb` pretends to be."""
 
-FIREFOX = ("firefox-esr",)
-CLOCK = ("libfaketime",)
-"""The package with which tests give single processes a wrong clock."""
+@dataclass(frozen=True, slots=True)
+class Tool:
+    """Debian packages that only tests need. They are installed if one of `files` is missing: a name is a command, and
+    an absolute path is a glob pattern."""
 
-SYSTEMS = ("debootstrap",)
-"""The package that makes the new Debian on which tests install a folder of `onehall offline`."""
+    purpose: str
+    packages: tuple[str, ...]
+    files: tuple[str, ...]
 
-FOR_TESTS, FOR_CHAOS = "for-tests", "for-chaos"
+    def is_installed(self) -> bool:
+        path = os.pathsep.join((*os.get_exec_path(), "/usr/sbin"))
+        return all(
+            any(Path("/").glob(file[1:])) if file.startswith("/") else shutil.which(file, path=path)
+            for file in self.files
+        )
+
+
+TOOLS = (
+    Tool(FOR_TESTS, ("chromium-headless-shell", "fonts-noto-cjk"), ("/usr/bin/chromium-headless-shell",)),
+    Tool(
+        FOR_TESTS,
+        ("apache2", "libapache2-mod-auth-openidc"),
+        ("/usr/sbin/apache2", "/usr/lib/apache2/modules/mod_auth_openidc.so"),
+    ),
+    Tool(FOR_TESTS, ("dovecot-imapd",), ("/usr/sbin/dovecot",)),
+    Tool(FOR_TESTS, ("pgbouncer",), ("/usr/sbin/pgbouncer",)),
+    # they verify the electronic seals on documents
+    Tool(FOR_TESTS, ("poppler-utils", "libnss3-tools"), ("pdfsig", "certutil")),
+    Tool(FOR_TESTS, ("prometheus", "prometheus-alertmanager"), ("prometheus", "prometheus-alertmanager")),
+    Tool(FOR_LONG, ("libreoffice-calc-nogui",), ("soffice",)),
+    # for the network namespaces in which tests/compose runs the services of docker-compose.yml
+    Tool(FOR_CHAOS, ("iproute2",), ("ip",)),
+    # the browser that is most like Safari, and the virtual screen that it needs
+    Tool(FOR_CHAOS, ("webkit2gtk-driver", "xvfb"), ("WebKitWebDriver", "Xvfb")),
+    Tool(FOR_CHAOS, ("firefox-esr",), ("firefox-esr",)),
+    # gives single processes a wrong clock
+    Tool(FOR_CHAOS, ("libfaketime",), ("/usr/lib/*/faketime/libfaketimeMT.so.1",)),
+    # makes the new Debian on which tests install a folder of `onehall offline`
+    Tool(FOR_CHAOS, ("debootstrap",), ("debootstrap",)),
+)
 
 
 def has_broker() -> bool:
@@ -59,31 +83,9 @@ def lacks_database(data: Path) -> bool:
 
 
 def missing_for(purpose: str) -> list[tuple[str, ...]]:
-    """Return the groups of packages that are missing. Only tests need them, and `make chaos` needs more than the other
-    tests."""
-    if purpose not in (FOR_TESTS, FOR_CHAOS):
-        return []
-    is_chaos = purpose == FOR_CHAOS
-    has_browser = Path("/usr/bin/chromium-headless-shell").exists()
-    has_apache = all(map(os.path.exists, ("/usr/sbin/apache2", "/usr/lib/apache2/modules/mod_auth_openidc.so")))
-    has_mailbox = Path("/usr/sbin/dovecot").exists()
-    has_pooler = Path("/usr/sbin/pgbouncer").exists()
-    has_networks = bool(shutil.which("ip"))
-    has_signatures = all(map(shutil.which, ("pdfsig", "certutil")))
-    has_spreadsheets = bool(shutil.which("soffice"))
-    has_watch = all(map(shutil.which, WATCH))
-    has_webkit = all(map(shutil.which, ("WebKitWebDriver", "Xvfb")))
-    has_firefox = bool(shutil.which("firefox-esr"))
-    has_clock = any(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))
-    has_systems = bool(shutil.which("debootstrap", path="/usr/sbin"))
-    wanted = (
-        *((BROWSER, has_browser), (APACHE, has_apache), (MAILBOX, has_mailbox), (POOLER, has_pooler)),
-        *((NETWORKS, has_networks), (SIGNATURES, has_signatures), (WATCH, has_watch)),
-        (SPREADSHEETS, has_spreadsheets),
-        *((WEBKIT, has_webkit or not is_chaos), (FIREFOX, has_firefox or not is_chaos)),
-        *((CLOCK, has_clock or not is_chaos), (SYSTEMS, has_systems or not is_chaos)),
-    )
-    return [packages for packages, there in wanted if not there]
+    """Return the packages of each tool that this purpose needs and this machine lacks."""
+    purposes = PURPOSES[: PURPOSES.index(purpose) + 1] if purpose in PURPOSES else ()
+    return [tool.packages for tool in TOOLS if tool.purpose in purposes and not tool.is_installed()]
 
 
 def can_install() -> bool:

@@ -50,7 +50,7 @@ def test_each_cell_is_what_it_was() -> None:
     require_cells(opened(made(["=text", "value"], *all_cells())))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_libreoffice_reads_the_same(tmp_path: Path) -> None:
     sheet = by_libreoffice(made(["=text", "value"], *all_cells(), ["_x0041_"]), tmp_path)
     assert sheet.cell(sheet.max_row, 1).value == "_x0041_", "this is how workbooks write the letter A"

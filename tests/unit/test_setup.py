@@ -2,6 +2,8 @@
 time."""
 
 import asyncio
+import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -10,6 +12,7 @@ import psutil
 import pytest
 
 from deploy.setup import debian, environment
+from deploy.setup.__main__ import provide_programs
 from deploy.setup.alone import alone, is_being_set_up
 from deploy.setup.made_from import MadeFrom
 from deploy.setup.pip_settings import uv_environment
@@ -148,7 +151,53 @@ def test_a_service_that_somebody_had_before_goes_on(tmp_path: Path) -> None:
     assert not (tmp_path / "policy").exists()
 
 
-def test_only_the_long_tests_get_what_makes_a_new_debian(monkeypatch):
-    monkeypatch.setattr(debian.shutil, "which", lambda *_, **__: None)
+@pytest.fixture
+def bare_machine(monkeypatch):
+    monkeypatch.setattr(debian.Tool, "is_installed", lambda _: False)
+
+
+class Apt:
+    """Stands in for `Steps`: records the packages of each run of apt, and cannot find Chromium."""
+
+    def __init__(self):
+        self.runs, self.lines = [], []
+        self.tell = self.lines.append
+
+    async def run(self, _name, text, *command):
+        self.runs.append(command[command.index("deploy/setup/install-packages.sh") + 1 :])
+        if "chromium" in command:
+            raise StepFailed(text, Path("apt.log"))
+
+
+def test_servers_and_tools_are_installed_in_one_run_of_apt():
+    apt = Apt()
+    asyncio.run(provide_programs(apt, ("rabbitmq-server",), [("apache2",), ("pgbouncer",)]))
+    assert apt.runs == [("rabbitmq-server", "apache2", "pgbouncer")]
+
+
+def test_a_tool_that_cannot_be_installed_does_not_stop_the_others(monkeypatch):
+    monkeypatch.delenv("CI", raising=False)
+    apt = Apt()
+    asyncio.run(provide_programs(apt, ("rabbitmq-server",), [("chromium",), ("pgbouncer",)]))
+    assert apt.runs[1:] == [("rabbitmq-server",), ("chromium",), ("pgbouncer",)]
+    assert apt.lines == ["without chromium: its tests will be skipped"]
+
+
+def test_in_ci_a_tool_that_cannot_be_installed_is_a_failure(monkeypatch):
+    monkeypatch.setenv("CI", "true")
+    with pytest.raises(StepFailed):
+        asyncio.run(provide_programs(Apt(), (), [("chromium",), ("pgbouncer",)]))
+
+
+@pytest.mark.usefixtures("bare_machine")
+def test_make_test_installs_no_more_from_apt_than_make_run():
+    plain = {name: value for name, value in os.environ.items() if name not in ("MAKEFLAGS", "ARGS")}
+    recipe = subprocess.run(["make", "--dry-run", "test"], env=plain, capture_output=True, text=True, check=True)
+    (purpose,) = re.findall(r"setup\.sh (\S+)", recipe.stdout)
+    assert debian.missing_for(purpose) == []
+
+
+@pytest.mark.usefixtures("bare_machine")
+def test_only_the_long_tests_get_what_makes_a_new_debian():
     assert ("debootstrap",) in debian.missing_for(debian.FOR_CHAOS)
     assert ("debootstrap",) not in debian.missing_for(debian.FOR_TESTS)
