@@ -17,7 +17,7 @@ from tests import push_service
 from tests.browsers import SHARED
 from tests.people import People
 from tests.platforms import fresh
-from tests.sharing import ByWhatTheyNeed, number_of
+from tests.sharding import ShardScheduling, number_of
 
 # The examples are always the same. So the result of a property depends neither on how busy the machine is nor on the
 # day
@@ -37,8 +37,8 @@ STATE = Path(os.environ.get("ONEHALL_STATE", "var"))
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 7_000
 
 
-def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> ByWhatTheyNeed:
-    return ByWhatTheyNeed(config, log)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> ShardScheduling:
+    return ShardScheduling(config, log)
 
 
 @pytest.hookimpl(trylast=True)

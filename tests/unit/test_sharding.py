@@ -1,0 +1,33 @@
+"""Which worker runs which of the files that share servers."""
+
+from tests.sharding import divide
+
+COUNTS = {
+    "tests/e2e/test_b.py": 10,
+    "tests/e2e/test_a.py": 10,
+    "tests/e2e/test_c.py": 10,
+    "tests/unit/test_a.py": 500,
+    "tests/integration/test_b.py": 50,
+    "tests/integration/test_a.py": 100,
+}
+
+
+def test_workers_get_consecutive_files_of_about_the_same_cost():
+    assert divide(COUNTS, 2) == [
+        ["tests/integration/test_a.py", "tests/integration/test_b.py", "tests/e2e/test_a.py"],
+        ["tests/e2e/test_b.py", "tests/e2e/test_c.py"],
+    ]
+
+
+def test_the_division_does_not_depend_on_the_order_of_collection():
+    assert divide(dict(reversed(COUNTS.items())), 2) == divide(COUNTS, 2)
+
+
+def test_no_file_is_left_out_or_run_twice_with_any_number_of_workers():
+    for workers in range(1, 9):
+        files = [file for shard in divide(COUNTS, workers) for file in shard]
+        assert sorted(files) == sorted(COUNTS.keys() - {"tests/unit/test_a.py"})
+
+
+def test_files_without_servers_belong_to_no_shard():
+    assert divide({"tests/unit/test_a.py": 500}, 2) == [[], []]
