@@ -34,11 +34,14 @@ RUN /opt/onehall/bin/python -m pip install --no-deps --no-index /wheels/*.whl \
 
 
 FROM ${BASE}
+# The wheel has recorded the commit of the checkout. `--build-arg COMMIT=$(git rev-parse HEAD)` also puts it into the
+# label, and names it where the sources are no checkout
+ARG COMMIT=
 LABEL org.opencontainers.image.title="OneHall" \
       org.opencontainers.image.description="One login, one case history, one event bus for public services" \
-      org.opencontainers.image.licenses="Apache-2.0"
-# the commit that operators see: `docker build --build-arg COMMIT=$(git rev-parse HEAD)`
-ARG COMMIT=
+      org.opencontainers.image.licenses="Apache-2.0" \
+      org.opencontainers.image.version="0.5.0" \
+      org.opencontainers.image.revision="$COMMIT"
 ENV ONEHALL_COMMIT=$COMMIT \
     PATH=/opt/onehall/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import runpy
 import subprocess
 import sys
 from pathlib import Path
 
 from setuptools import setup
 from setuptools.command.build_py import build_py
+from setuptools.command.sdist import sdist
 
 HERE = Path(__file__).resolve().parent
 MADE = ("gateway.styles.build", "gateway.certificates.fonts.build")
@@ -18,6 +20,7 @@ sys.modules["gateway"] = types.ModuleType("gateway")
 sys.modules["gateway"].__path__ = ["gateway"]
 runpy.run_module(sys.argv[1], run_name="__main__")
 """
+record_commit = runpy.run_path(str(HERE / "contracts" / "release.py"))["record_commit"]
 
 
 def names(file: str) -> set[str]:
@@ -31,19 +34,27 @@ def locked(file: str) -> list[str]:
     return [line.split()[0] for line in lines if "==" in line and not line.startswith(("#", " "))]
 
 
-class BuildWithStylesAndFonts(build_py):
-    """A checkout makes them by itself, so an editable install leaves them out."""
+class BuildWithGeneratedFiles(build_py):
+    """Adds styles, fonts and the commit. A checkout has them by itself, so an editable install leaves them out."""
 
     def run(self) -> None:
         if not self.editable_mode:
             for module in MADE:
                 subprocess.run([sys.executable, "-c", RUN_ALONE, module], cwd=HERE, check=True)
         super().run()
+        if not self.editable_mode:
+            record_commit(Path(self.build_lib))
+
+
+class SourcesWithCommit(sdist):
+    def make_release_tree(self, base_dir: str, files: list[str]) -> None:
+        super().make_release_tree(base_dir, files)
+        record_commit(Path(base_dir))
 
 
 local = [each for each in locked("requirements-dev.lock") if each.split("==")[0] in names("requirements-local.in")]
 setup(
-    cmdclass={"build_py": BuildWithStylesAndFonts},
+    cmdclass={"build_py": BuildWithGeneratedFiles, "sdist": SourcesWithCommit},
     install_requires=locked("requirements.lock"),
     extras_require={"local": local},
 )

@@ -12,11 +12,11 @@ from typing import TextIO
 from prometheus_client import Gauge
 
 from chassis import context, statusz
-from contracts.release import commit
+from contracts.release import VERSION, commit
 
 log = logging.getLogger(__name__)
 
-_build = Gauge("onehall_build_info", "Always 1; the label names the commit of the running program", ["commit"])
+_build = Gauge("onehall_build_info", "Always 1; the labels name the release that runs", ["version", "commit"])
 
 
 _encode = JSONEncoder(ensure_ascii=False).encode
@@ -93,5 +93,5 @@ def configure(process: str, level: int = logging.INFO) -> None:
     logging.getLogger("nameko").setLevel(logging.ERROR)
     for noisy in ("amqp", "pika", "aiormq", "aio_pika", "httpx2", "httpcore2", "alembic"):
         logging.getLogger(noisy).setLevel(logging.WARNING)
-    _build.labels(commit()).set(1)
-    log.info("commit %s starts", commit())
+    _build.labels(VERSION, commit()).set(1)
+    log.info("version %s, commit %s starts", VERSION, commit())

@@ -11,7 +11,7 @@ from typing import Any
 from prometheus_client import Gauge
 
 from chassis import clock, disk, hardening, outside
-from contracts.release import commit
+from contracts.release import VERSION, commit
 
 PATH = "/statusz"
 CALENDAR_KNOWN_UNTIL = "calendar_known_until"
@@ -59,6 +59,7 @@ def told() -> dict[str, Any]:
         "process": _process,
         "now": _time(datetime.now(UTC)),
         CLOCK_AHEAD: None if ahead is None else round(ahead.total_seconds()),
+        "version": VERSION,
         "commit": commit(),
         "running_since": _time(_began),
         DISK_FREE: disk.look()._asdict(),

@@ -13,6 +13,7 @@ from chassis.loading import loading
 from cli.outages import is_of_another_release, unavailable
 from contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
 from contracts.installed import require_one_package
+from contracts.release import describe
 
 FAILED = 2
 LOCAL = "onehall.local.__main__"
@@ -66,6 +67,7 @@ def _can_run_here() -> bool:
 
 
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"]})
+@click.version_option(describe(), message="%(prog)s %(version)s")
 def onehall() -> None:
     """Run a OneHall platform: its accounts, programs, service items, events and messages, and the demo.
 

@@ -7,9 +7,9 @@ import os
 import shutil
 import sys
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, date, datetime, timedelta
-from typing import BinaryIO
+from typing import Any, BinaryIO
 
 import click
 
@@ -33,10 +33,12 @@ from cli.findings import Finding, words
 from cli.language import ENGLISH, chosen
 from cli.processes import Told, Unfound
 from cli.sights import Sight, standing_fault
-from contracts import topology
+from contracts import release, topology
 
 CLOCKS_APART = timedelta(seconds=5)
 LEAST_FREE_BYTES = 1_000_000_000
+UNNUMBERED = {"235fa0e": "0.3.0", "761f833": "0.4.0"}
+"""The versions of the releases whose processes report only their commit."""
 
 
 @click.command()
@@ -85,7 +87,7 @@ def _find() -> list[Finding]:
     found += ends if isinstance(ends, list) else [Finding(State.UNSEEN, "ends-unseen")]
     # if this cannot be read, there is a finding about the database already
     found += looks["officers"] if isinstance(looks["officers"], list) else []
-    return found
+    return [*found, Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})]
 
 
 def _verdict(lines: Sequence[Line], language: str) -> str:
@@ -117,10 +119,22 @@ def _about_processes(told: object) -> Iterator[Finding]:
     known = [process.name for process in processes.expected()]
     for name in (*known, *(name for name in by_process if name not in known)):
         yield _about_process(name, by_process.get(name, []))
-    commits = sorted({str(each.said["commit"]) for each in told if each.said})
-    if len(commits) > 1:
-        yield Finding(State.NOTE, "several-releases", {"number": len(commits), "commits": ", ".join(commits)})
+    releases = {_release_of(each.said) for each in told if each.said}
+    if len(releases) > 1:
+        yield Finding(State.NOTE, "several-releases", {"number": len(releases), **_joined(releases, ", ")})
     yield from _about_clocks(told)
+
+
+def _release_of(status: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the version and the commit of a process. One that reports no version is of a release before 0.5."""
+    commit = str(status["commit"])[:12]
+    return str(status.get("version") or UNNUMBERED.get(commit[:7], "<0.5")), commit
+
+
+def _joined(releases: Iterable[tuple[str, str]], separator: str) -> dict[str, str]:
+    """Return the versions and the commits as two texts, in the same order."""
+    versions, commits = zip(*sorted(releases), strict=True)
+    return {"versions": separator.join(versions), "commits": separator.join(commits)}
 
 
 def _about_process(name: str, replicas: Sequence[Told]) -> Finding:
@@ -134,10 +148,10 @@ def _about_process(name: str, replicas: Sequence[Told]) -> Finding:
         "process": name,
         "answering": len(answering),
         "replicas": len(replicas),
-        "commits": "/".join(sorted({str(said["commit"])[:12] for said in answering})),
+        **_joined(set(map(_release_of, answering)), "/"),
     }
     since = moment(str(newest["running_since"]))
-    more = {"commit": newest["commit"], "replicas": len(answering)}
+    more = {"version": _release_of(newest)[0], "commit": newest["commit"], "replicas": len(answering)}
     if len(answering) < len(replicas):
         return Finding(State.WRONG, "replica-down", values, since, next_steps.end_of(name), more=more)
     return Finding(State.WELL, "replicas-run" if len(replicas) > 1 else "process-runs", values, since, more=more)

@@ -1,5 +1,5 @@
-"""Finds the commit that this process runs. Operators have to know it, because the version changes only with a
-release."""
+"""The version and the commit that this process runs. Operators have to know both, because the version changes only with
+a release."""
 
 from __future__ import annotations
 
@@ -9,18 +9,38 @@ from functools import cache
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
 
+VERSION = "0.5.0"
+"""The only source of the version. Both Python packages read it when they are built."""
+
 UNKNOWN = "unknown"
 COMMIT = "ONEHALL_COMMIT"
-"""The name of the environment variable with the commit. It is set when the image is built."""
+"""The name of the environment variable with the commit. It overrides what the package has recorded."""
 
 _LENGTH = 12
 _FOLDER = Path(__file__).resolve().parents[1]
+_RECORD = "contracts/built_from.txt"
+"""Exists only in a wheel or a source distribution, which have no repository to read the commit from."""
 
 
 @cache
 def commit() -> str:
     """Return the first characters of the commit that this process runs, or `UNKNOWN`."""
-    return (os.environ.get(COMMIT) or _of_checkout(_FOLDER / ".git") or _of_package() or UNKNOWN)[:_LENGTH]
+    return (os.environ.get(COMMIT) or _of_source() or _of_package() or UNKNOWN)[:_LENGTH]
+
+
+def describe() -> str:
+    """Return version and commit as `--version` prints them."""
+    return f"{VERSION} (commit {commit()})"
+
+
+def record_commit(folder: Path) -> None:
+    """Record the commit of this code in `folder`, into which a build has copied the package `contracts`."""
+    (folder / _RECORD).write_text(f"{_of_source()}\n")
+
+
+def _of_source() -> str:
+    record = _FOLDER / _RECORD
+    return record.read_text().strip() if record.exists() else _of_checkout(_FOLDER / ".git")
 
 
 def _of_checkout(folder: Path) -> str:

@@ -17,7 +17,7 @@ from contracts.topology import subscription_queue
 from departments.dedupe import DEAD, Dedupe, MemoryDedupe, SqliteDedupe
 from departments.errors import BusError
 from departments.lines import Lines
-from departments.options import credentials_of, signing_in
+from departments.options import credentials_of, signing_in, with_version
 from departments.subscriber import Subscriber
 
 _FILE = click.Path(dir_okay=False)
@@ -29,6 +29,7 @@ _FILE = click.Path(dir_okay=False)
 @signing_in
 @click.option("--dedupe", "dedupe_file", type=_FILE, help="File that remembers which events were printed.")
 @click.option("--count", "limit", type=click.IntRange(min=1), help="Stop after this many events.")
+@with_version
 def main(
     department: str,
     subscription: str,

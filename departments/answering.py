@@ -14,7 +14,7 @@ from contracts.encodings import decode
 from contracts.installed import require_one_package
 from departments.answers import Answers
 from departments.errors import BusError
-from departments.options import credentials_of, signing_in
+from departments.options import credentials_of, signing_in, with_version
 
 _FILE = click.Path(exists=True, dir_okay=False, readable=True, path_type=Path)
 
@@ -29,6 +29,7 @@ _FILE = click.Path(exists=True, dir_okay=False, readable=True, path_type=Path)
     help="File with what GET /api/v1/evidence/requests/{id} answered.",
 )
 @signing_in
+@with_version
 def main(
     department: str,
     request_file: Path,

@@ -22,7 +22,7 @@ from departments.api import Api, SettlingRequest
 from departments.connecting import close, connect, parameters_of, text_of
 from departments.credentials import ClientCredentials
 from departments.errors import BrokerUnreachable
-from departments.options import at_the_api, of_subscription, require_credentials, said_by, signing_in
+from departments.options import at_the_api, of_subscription, require_credentials, said_by, signing_in, with_version
 
 _WAIT_SECONDS = 60.0
 _PAUSE_SECONDS = 0.2
@@ -30,6 +30,7 @@ _MOST = 10_000
 
 
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
+@with_version
 def main() -> None:
     """Events that your program could not handle: list, retry or drop them."""
     require_one_package()

@@ -12,11 +12,14 @@ from typing import Any
 import click
 
 from contracts.encodings import decode
+from contracts.release import describe
 from departments.credentials import ClientCredentials
 from departments.errors import BusError, InvalidAddress, NotFound
 
 _SECRET_VARIABLE = "ONEHALL_CLIENT_SECRET"  # noqa: S105  the variable's name
 _READABLE_FILE = click.Path(exists=True, dir_okay=False, readable=True, path_type=Path)
+
+with_version = click.version_option(describe(), message="%(prog)s %(version)s")
 
 
 def _whole_line(value: str) -> str:

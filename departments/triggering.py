@@ -14,7 +14,7 @@ from contracts.installed import require_one_package
 from departments.api import Api
 from departments.credentials import ClientCredentials
 from departments.errors import Problem
-from departments.options import at_the_api, credentials_of, of_subscription, said_by
+from departments.options import at_the_api, credentials_of, of_subscription, said_by, with_version
 
 LOCAL_RUN = ClientCredentials("http://127.0.0.1:8000", "dept-civil-affairs", "onehall-demo-secret")
 
@@ -23,6 +23,7 @@ LOCAL_RUN = ClientCredentials("http://127.0.0.1:8000", "dept-civil-affairs", "on
 @click.argument("event_type", metavar="TYPE")
 @of_subscription
 @at_the_api
+@with_version
 def main(
     event_type: str, subscription: str, issuer: str | None, client_id: str | None, client_secret_file: Path | None
 ) -> None:

@@ -4,7 +4,6 @@
 from __future__ import annotations
 
 from functools import cache
-from importlib.metadata import version
 from typing import Any
 
 from fastapi import APIRouter
@@ -12,6 +11,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse
 
 from contracts import asyncapi
+from contracts.release import VERSION
 
 router = APIRouter(include_in_schema=False)
 
@@ -23,4 +23,4 @@ async def answer_events(request: Request) -> JSONResponse:
 
 @cache
 def _events(base_url: str) -> dict[str, Any]:
-    return asyncapi.document(version("onehall"), base_url)
+    return asyncapi.document(VERSION, base_url)

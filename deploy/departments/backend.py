@@ -6,6 +6,7 @@ So they are copied when a build begins. A source distribution contains them alre
 
 from __future__ import annotations
 
+import runpy
 import shutil
 from pathlib import Path
 
@@ -20,6 +21,7 @@ def bring_packages() -> None:
     shutil.rmtree(PACKAGES, ignore_errors=True)
     for name in ("contracts", "departments"):
         shutil.copytree(REPOSITORY / name, PACKAGES / name, ignore=shutil.ignore_patterns("__pycache__"))
+    runpy.run_path(str(REPOSITORY / "contracts" / "release.py"))["record_commit"](PACKAGES)
     (PACKAGES / "onehall").mkdir()
     for name in ("__init__.py", "py.typed"):
         # copy only these files, because the local platform in the same package needs all services

@@ -32,6 +32,7 @@ from chassis.settings import load
 from cli.platform import OperatorSettings
 from cli.taking_over import TakeOverSettings
 from contracts.broker_accounts import accounts
+from contracts.release import VERSION
 from contracts.topology import SERVICES, Process, processes, publishers
 from deploy.check import __main__ as deployment
 from deploy.check import compose, kubernetes, prometheus, settings_table
@@ -508,6 +509,9 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
         # set-up has made these files. They are copied, and are newer than their sources, so the build does not make
         # them again
         shutil.copytree(ROOT / made, tmp_path / "source" / made, copy_function=shutil.copyfile)
+    # all that the image's build gets of a repository
+    (tmp_path / "source" / ".git").mkdir()
+    (tmp_path / "source" / ".git" / "HEAD").write_text(f"{'1a2b3c' * 6}4d5e\n")
     command = [sys.executable, "-m", "pip", "wheel", "--no-deps", "--no-build-isolation", "--no-index", "."]
     subprocess.run(command, cwd=tmp_path / "source", capture_output=True, check=True)
 
@@ -515,6 +519,12 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     packed = set(zipfile.ZipFile(wheel).namelist())
     # the sources of the styles are needed only for building
     assert {name for name in files if not name.startswith("gateway/styles/")} - packed == set()
+
+    zipfile.ZipFile(wheel).extractall(tmp_path / "installed")
+    command = [sys.executable, "-m", "cli", "--version"]
+    printed = subprocess.run(command, cwd=tmp_path / "installed", capture_output=True, text=True, check=True).stdout
+    assert wheel.name.startswith(f"onehall-{VERSION}-")
+    assert printed == f"onehall {VERSION} (commit 1a2b3c1a2b3c)\n"
 
 
 def test_the_image_is_built_from_every_package_and_locked_tools() -> None:

@@ -185,6 +185,19 @@ def test_another_commit_and_another_clock_are_told():
     assert lines["clock of notify"].state == State.WRONG
 
 
+@pytest.mark.parametrize(
+    ("commit", "version"), [("761f833e1234", "0.4.0"), ("235fa0e91234", "0.3.0"), ("unknown", "<0.5")]
+)
+def test_a_process_that_reports_no_version_is_named_by_its_commit(commit, version):
+    lines = by_name(_about_processes([saying("cases", commit=commit), saying("cases", version="0.5.0")]))
+    both = dict(sorted({version: commit, "0.5.0": "1a2b3c"}.items()))
+    assert (
+        lines["cases"].says == f"2 of 2 replicas, runs with version {'/'.join(both)}, commit {'/'.join(both.values())}"
+    )
+    assert lines["release"].values == {"number": 2, "versions": ", ".join(both), "commits": ", ".join(both.values())}
+    assert lines["cases"].more == {"version": "0.5.0", "commit": "1a2b3c", "replicas": 2}
+
+
 def test_an_untrusted_proxy_is_one_line_however_many_gateways_report_it():
     proxy = {"address": "10.42.0.7", "since": NOW.isoformat()}
     (line,) = by_name(_about_proxies([saying("gateway", unknown_proxy=proxy)] * 2 + [saying("cases")])).values()

@@ -1,0 +1,57 @@
+"""What the manual tells programs and seal adapters to import exists (docs/compatibility.md)."""
+
+from __future__ import annotations
+
+import ast
+import re
+import sys
+from collections.abc import Iterator
+from importlib import import_module
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PAGE = ROOT / "docs" / "compatibility.md"
+PUBLIC = ("onehall", "departments", "contracts")
+INTERNAL = ("chassis", "cli", "gateway", "services")
+
+Import = tuple[str, str | None]
+
+
+def imports(source: str) -> Iterator[Import]:
+    """Yield each module that the source imports, with the imported name if there is one."""
+    for node in ast.walk(ast.parse(source)):
+        if isinstance(node, ast.Import):
+            yield from ((alias.name, None) for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            yield from ((str(node.module), alias.name) for alias in node.names)
+
+
+def imports_of(*pages: Path) -> set[Import]:
+    examples = (
+        found
+        for page in pages
+        for found in re.findall(r"^```python\n(.*?)^```", page.read_text(), re.DOTALL | re.MULTILINE)
+    )
+    return {found for example in examples for found in imports(example)}
+
+
+def within(packages: tuple[str, ...], found: set[Import]) -> set[Import]:
+    return {(module, name) for module, name in found if module.partition(".")[0] in packages}
+
+
+def test_every_documented_import_exists():
+    documented = within((*PUBLIC, *INTERNAL), imports_of(*(ROOT / "docs").rglob("*.md"))) | imports_of(PAGE)
+    assert documented >= {("onehall", "Subscriber"), ("gateway.official_seals.service", "Sealed")}
+    assert [
+        (module, name) for module, name in documented if not hasattr(import_module(module), name or "__name__")
+    ] == []
+
+
+def test_the_guides_import_only_what_is_public():
+    assert within(INTERNAL, imports_of(*(ROOT / "docs").rglob("*.md"))) - imports_of(PAGE) == set()
+
+
+def test_the_example_of_a_seal_adapter_imports_only_what_is_public():
+    """Cities begin their own adapter with a copy of this file."""
+    example = set(imports((ROOT / "gateway" / "official_seals" / "http_service.py").read_text()))
+    assert example - within(tuple(sys.stdlib_module_names), example) - imports_of(PAGE) == set()

@@ -1,0 +1,83 @@
+"""Everything that names the version names the same one, together with the commit."""
+
+from __future__ import annotations
+
+import re
+import runpy
+import shutil
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from chassis import statusz
+from cli.__main__ import onehall
+from contracts.release import COMMIT, UNKNOWN, VERSION, commit
+from departments import __main__ as subscribe
+from departments import answering, dead, triggering
+
+ROOT = Path(__file__).resolve().parents[2]
+SHA = "0123456789abcdef0123456789abcdef01234567"
+
+
+@pytest.mark.parametrize("command", [onehall, subscribe.main, dead.main, triggering.main, answering.main])
+def test_each_command_prints_version_and_commit(command):
+    result = CliRunner().invoke(command, ["--version"], prog_name="name")
+    assert (result.exit_code, result.output) == (0, f"name {VERSION} (commit {commit()})\n")
+
+
+def test_a_process_reports_version_and_commit():
+    status = statusz.told()
+    assert (status["version"], status["commit"]) == (VERSION, commit())
+
+
+@pytest.mark.parametrize(
+    ("file", "pattern"),
+    [
+        ("Dockerfile", r'image\.version="(.+?)"'),
+        ("deploy/k8s/base/kustomization.yaml", r"newTag: (.+)"),
+        ("deploy/k8s/overlay/kustomization.yaml", r"newTag: (.+)"),
+    ],
+)
+def test_files_that_cannot_read_the_version_have_the_current_one(file, pattern):
+    assert re.findall(pattern, (ROOT / file).read_text()) == [VERSION]
+
+
+def test_the_changelog_begins_with_the_current_release():
+    assert re.findall(r"^## (.+)", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[0] == VERSION.removesuffix(".0")
+
+
+def copy_of_the_module(folder):
+    (folder / "contracts").mkdir(parents=True)
+    return runpy.run_path(shutil.copy(ROOT / "contracts" / "release.py", folder / "contracts"))
+
+
+@pytest.mark.parametrize(
+    "repository",
+    [
+        {"HEAD": SHA},
+        {"HEAD": "ref: refs/heads/main", "refs/heads/main": SHA},
+        {"HEAD": "ref: refs/heads/main", "packed-refs": f"# pack-refs\n{SHA} refs/heads/main"},
+    ],
+    ids=["detached", "branch", "packed"],
+)
+def test_the_commit_gets_from_a_checkout_through_the_sdist_into_the_wheel(repository, tmp_path, monkeypatch):
+    monkeypatch.delenv(COMMIT, raising=False)
+    checkout, sdist, wheel = (copy_of_the_module(tmp_path / name) for name in ("checkout", "sdist", "wheel"))
+    let_into_the_image = re.findall(r"^!\.git/(.+)", (ROOT / ".dockerignore").read_text(), re.MULTILINE)
+    for name, text in repository.items():
+        assert name.startswith(tuple(let_into_the_image))
+        file = tmp_path / "checkout" / ".git" / name
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(f"{text}\n")
+    checkout["record_commit"](tmp_path / "sdist")
+    sdist["record_commit"](tmp_path / "wheel")
+    assert [module["commit"]() for module in (checkout, sdist, wheel)] == [SHA[:12]] * 3
+
+
+@pytest.mark.parametrize(("given", "expected"), [("", UNKNOWN), (SHA, SHA[:12])])
+def test_without_a_repository_only_the_builder_of_the_image_knows_the_commit(given, expected, tmp_path, monkeypatch):
+    monkeypatch.setenv(COMMIT, given)
+    sources, wheel = (copy_of_the_module(tmp_path / name) for name in ("sources", "wheel"))
+    sources["record_commit"](tmp_path / "wheel")
+    assert wheel["commit"]() == expected
