@@ -25,13 +25,16 @@ def pages() -> list[tuple[str, str]]:
 
 
 @pytest.mark.attack("clickjacking")
-@pytest.mark.parametrize(("method", "address"), pages())
-def test_no_page_is_framed(method: str, address: str) -> None:
-    refusals = {name: SignInRefused() for name in ("identity.sign_in",)}
-    rpc = AnyRpc(refusals)
-    answer = make_door(rpc).request(method, address, headers={"Accept": "text/html"})
-    assert NEVER_FRAMED in answer.headers["content-security-policy"]
-    assert answer.status_code != 500, "a status of 500 is a fault of the gateway"
+def test_no_page_is_framed() -> None:
+    def request(method: str, path: str):
+        # a new gateway each time, so that no rate limit responds instead of the page
+        door = make_door(AnyRpc({"identity.sign_in": SignInRefused()}))
+        return door.request(method, path, headers={"Accept": "text/html"})
+
+    responses = {page: request(*page) for page in pages()}
+    policies = {page: response.headers.get("content-security-policy", "") for page, response in responses.items()}
+    assert [page for page, policy in policies.items() if NEVER_FRAMED not in policy] == []
+    assert [page for page, response in responses.items() if response.status_code == 500] == []
 
 
 class AnyRpc(FakeRpc):

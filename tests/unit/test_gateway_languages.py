@@ -152,14 +152,14 @@ def test_citizens_read_no_words_of_offices(language: str) -> None:
     assert [key for key in events if OFFICE_WORD.search(catalogue(key))] == []
 
 
-@pytest.mark.parametrize("key", sorted(CATALOGUES[DEFAULT].keys))
-def test_a_sentence_is_whole_in_every_language(key: str) -> None:
-    fields = set()
-    for catalogue in CATALOGUES.values():
-        sentence = catalogue(key)
-        assert sentence.strip()
-        fields.add(frozenset(name for _, name, _, _ in Formatter().parse(sentence) if name))
-    assert len(fields) == 1
+def test_each_sentence_is_whole_in_every_language() -> None:
+    def is_whole(key: str) -> bool:
+        sentences = [catalogue(key) for catalogue in CATALOGUES.values()]
+        fields = {frozenset(name for _, name, _, _ in Formatter().parse(sentence) if name) for sentence in sentences}
+        return all(map(str.strip, sentences)) and len(fields) == 1
+
+    assert CATALOGUES[DEFAULT].keys
+    assert [key for key in sorted(CATALOGUES[DEFAULT].keys) if not is_whole(key)] == []
 
 
 def item_words() -> dict[str, list[str]]:
