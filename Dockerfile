@@ -1,6 +1,6 @@
 # One image, several commands: `python -m gateway`, `python -m services.cases`, `python -m chassis.relay cases`,
 # `python -m chassis.migrate`, `onehall`. `make pin` pins the base by digest.
-ARG BASE=python:3.11-slim-bookworm
+ARG BASE=python:3.11-slim-trixie
 
 FROM ${BASE} AS start
 ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
@@ -16,8 +16,8 @@ RUN python -m venv /opt/onehall \
     && /opt/onehall/bin/python -m pip install --require-hashes --no-deps --only-binary=:all: -r requirements.lock
 
 
-# Builds the project's wheel, which contains the page styles and the fonts of documents. Node.js makes both. Debian 12's
-# is too old, so it comes from a Python package. Of the development requirements, only setuptools is needed
+# Builds the project's wheel, which contains the page styles and the fonts of documents. Node.js makes both, and
+# comes from a Python package. Of the development requirements, only setuptools is needed
 FROM environment AS wheel
 WORKDIR /build
 COPY requirements-dev.lock deploy/setup/node.lock ./
@@ -46,7 +46,14 @@ ENV ONEHALL_COMMIT=$COMMIT \
     PATH=/opt/onehall/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \
     PYTHONUNBUFFERED=1
+# libheif decodes HEIC photos, in a sandbox that libseccomp sets up. Debian 13 has its current release, and the encoder
+# x265 (GPL) is only recommended there
+RUN apt-get update \
+    && apt-get install --yes --no-install-recommends libheif1 libde265-0 libseccomp2 \
+    && rm -rf /var/lib/apt/lists/*
 COPY --from=installed /opt/onehall /opt/onehall
+# fails if the mirror lacks Debian's security updates
+RUN python -m chassis.libheif
 # a volume that is mounted here belongs to the process, which keeps no files elsewhere
 RUN install -d -o 10001 -g 10001 -m 0700 /files
 # A number, so that Kubernetes can verify `runAsNonRoot`. The root file system may be read-only

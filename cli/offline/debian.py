@@ -16,7 +16,7 @@ from pathlib import Path
 from cli.offline.making import Making, NotFetched, run
 
 RELEASES = {"12": "bookworm", "13": "trixie"}
-PACKAGES = ("rabbitmq-server", "postgresql", "python3", "ca-certificates")
+PACKAGES = ("rabbitmq-server", "postgresql", "python3", "ca-certificates", "libheif1", "libde265-0")
 
 _KEYS = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 _SETTINGS = """\

@@ -46,7 +46,8 @@ cat >"$work/apt.conf" <<-END
 	APT::Sandbox::User "root";
 	Acquire::Languages "none";
 END
-APT_CONFIG=$work/apt.conf sh ./install-packages.sh rabbitmq-server postgresql python3 ca-certificates >$log 2>&1 ||
+APT_CONFIG=$work/apt.conf sh ./install-packages.sh rabbitmq-server postgresql python3 ca-certificates \
+	libheif1 libde265-0 >$log 2>&1 ||
 	stop "Debian's packages were not installed"
 
 # each folder gets an environment of its own, so that a platform that runs keeps its files. So does each Debian, because

@@ -77,8 +77,9 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
     # existing data can only be opened by the version of PostgreSQL that has created it, and the system's package may be
     # another version
     lacks_database = version_of_data(data) is None and debian.lacks_database(data)
-    for_tests_only = debian.missing_for(purpose)
-    can_install = bool(lacks_venv or lacks_broker or lacks_database or for_tests_only) and debian.can_install()
+    # the platform starts without these
+    optional = [*([debian.HEIC_DECODER] if debian.lacks_heic_decoder() else []), *debian.missing_for(purpose)]
+    can_install = bool(lacks_venv or lacks_broker or lacks_database or optional) and debian.can_install()
     if lacks_venv and not can_install:
         raise Failure(NO_VENV)
     if lacks_broker and not can_install:
@@ -88,8 +89,8 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
         await debian.install(steps, "python{}.{}-venv".format(*sys.version_info))
     async with asyncio.TaskGroup() as beside:
         servers = (*(debian.BROKER if lacks_broker else ()), *(debian.DATABASE if lacks_database else ()))
-        if can_install and (servers or for_tests_only):
-            beside.create_task(provide_programs(steps, servers, for_tests_only))
+        if can_install and (servers or optional):
+            beside.create_task(provide_programs(steps, servers, optional))
         beside.create_task(provide_packages(steps, with_npm=bool(purpose)))
     if debian.lacks_database(data):
         await programs.provide_database(steps, version_of_data(data))
@@ -115,7 +116,8 @@ async def provide_each(steps: Steps, servers: tuple[str, ...], tools: list[tuple
         try:
             await debian.install(steps, *packages)
         except StepFailed:
-            steps.tell(f"without {packages[0]}: its tests will be skipped")
+            effect = "HEIC photos will be refused" if packages == debian.HEIC_DECODER else "its tests will be skipped"
+            steps.tell(f"without {packages[0]}: {effect}")
 
 
 async def provide_packages(steps: Steps, *, with_npm: bool) -> None:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
+import platform
 import shutil
 import subprocess
 import sys
 from dataclasses import dataclass
 from pathlib import Path
 
+from chassis import libheif
 from contracts.topology import SERVICES
 from deploy.setup.environment import FOLDER
 from deploy.setup.steps import Steps
@@ -17,6 +19,7 @@ from onehall.local.postgres_programs import find_programs, version_of_data
 
 BROKER = ("rabbitmq-server",)
 DATABASE = ("postgresql",)
+HEIC_DECODER = ("libheif1", "libde265-0")
 
 FOR_TESTS, FOR_LONG, FOR_CHAOS = "for-tests", "for-long", "for-chaos"
 PURPOSES = (FOR_TESTS, FOR_LONG, FOR_CHAOS)
@@ -80,6 +83,16 @@ def lacks_database(data: Path) -> bool:
     it."""
     has_others = all(f"ONEHALL_{service.upper()}_DATABASE_URL" in os.environ for service in SERVICES)
     return not has_others and find_programs(FOLDER, version_of_data(data)) is None
+
+
+def lacks_heic_decoder() -> bool:
+    """Return whether libheif has to be installed or updated. Only Debian's is known to have the security fixes: on
+    another system, apt would run at every start and never help."""
+    try:
+        is_debian = platform.freedesktop_os_release()["ID"] == "debian"
+    except OSError:
+        return False
+    return is_debian and libheif.load() is None
 
 
 def missing_for(purpose: str) -> list[tuple[str, ...]]:

@@ -1,7 +1,7 @@
-"""Runs a function on an untrusted picture in a process of its own, with little memory and time.
+"""Runs a function on an untrusted picture in a process of its own, with little memory and time, in a `sandbox`.
 
-A picture can be made to crash or to exhaust the code that decodes it. Then only this process ends, which knows no
-secret and serves nobody else. The parent takes only the new file from it, and checks it like any other file.
+A picture can be made to crash, exhaust or take over the code that decodes it. That affects only this process, which
+knows no secret and serves nobody else. The parent takes only the new file from it, and checks it like any other file.
 """
 
 from __future__ import annotations
@@ -10,18 +10,26 @@ import asyncio
 import importlib
 import io
 import json
+import logging
+import re
 import resource
 import signal
 import subprocess
 import sys
+import threading
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import IO, Any, Final, cast
 
+from chassis import libheif
 from contracts.files import FAULTS
-from gateway.files.refusal import FileRefused
+from gateway.files import sandbox
+from gateway.files.refusal import FileRefused, NoHeicDecoder
+
+log = logging.getLogger(__name__)
 
 Task = Callable[..., bytes | None]
 """A function that makes a new file from a picture. It must be defined at the top of a module, so that the separate
@@ -39,8 +47,12 @@ MOST_WAITED: Final = 120
 _ROOT: Final = Path(__file__).parents[2]
 _ENDED_BY_LIMITS: Final = (-signal.SIGALRM, -signal.SIGXCPU, -signal.SIGKILL)
 _PIPE: Final = subprocess.PIPE
+_NOWHERE: Final = subprocess.DEVNULL
+_MAX_STATUS: Final = 64
+_MAX_RESULT: Final = 256 * 1024 * 1024
+"""More bytes than any task returns. The limit protects the gateway's memory."""
 _CHUNK: Final = 256 * 1024
-_SAME, _MADE, _REFUSED = b"same", b"made", b"refused"
+_SAME, _MADE, _REFUSED, _NO_HEIC_DECODER = b"same", b"made", b"refused", b"no-heic-decoder"
 
 # one process at a time, so that its memory is needed only once. Others wait here, and not in the threads that read and
 # write files
@@ -55,24 +67,56 @@ async def call(task: Task, open_file: Callable[[], IO[bytes]], *arguments: Any) 
 
 def _call(task: Task, open_file: Callable[[], IO[bytes]], arguments: tuple[Any, ...]) -> bytes | None:
     command = [sys.executable, "-m", __name__, task.__module__, task.__name__, json.dumps(arguments)]
-    # the environment of the gateway is left out, since it has passwords
+    # the gateway's environment has passwords, and its standard error is its log. `Popen` closes all other descriptors
     environment = {"MALLOC_ARENA_MAX": "1"}
     with (
         open_file() as file,
-        subprocess.Popen(command, cwd=_ROOT, env=environment, stdin=_PIPE, stdout=_PIPE) as process,
+        subprocess.Popen(command, cwd=_ROOT, env=environment, stdin=_PIPE, stdout=_PIPE, stderr=_NOWHERE) as process,
     ):
+        output = cast(IO[bytes], process.stdout)
+        # a process that has been taken over could ignore its own alarm
+        timeout = threading.Timer(MOST_WAITED, process.kill)
+        timeout.start()
         try:
+            # the process writes this line before it has read anything untrusted
+            for feature in output.readline().decode().split():
+                _warn_once(feature)
             _send(file, cast(IO[bytes], process.stdin))
-            said, _, made = cast(IO[bytes], process.stdout).read().partition(b"\n")
+            status, made = output.readline(_MAX_STATUS).strip(), output.read(_MAX_RESULT)
+            if len(made) == _MAX_RESULT:
+                process.kill()
+            process.wait()
         except BaseException:
             process.kill()
             raise
-    if process.returncode:
-        raise FileRefused("image-size" if process.returncode in _ENDED_BY_LIMITS else "broken")
-    if said in (_SAME, _MADE):
-        return made if said == _MADE else None
-    fault = said.removeprefix(_REFUSED).strip().decode("ascii", "replace")
+        finally:
+            timeout.cancel()
+    return _result(process.returncode, status, made)
+
+
+def _result(exit_code: int, status: bytes, made: bytes) -> bytes | None:
+    if exit_code in _ENDED_BY_LIMITS:
+        raise FileRefused("image-size")
+    if exit_code:
+        # nothing else of the process is logged, since it could have the content of the file
+        error = status.decode() if re.fullmatch(rb"[A-Za-z]+Error", status) else "no exception"
+        log.warning("the process that decodes pictures and PDFs has ended with code %d (%s)", exit_code, error)
+        raise FileRefused("broken")
+    if status in (_SAME, _MADE):
+        return made if status == _MADE else None
+    if status == _NO_HEIC_DECODER:
+        log.warning("a HEIC photo was refused: libheif is missing or has known vulnerabilities; %s", libheif.ADVICE)
+        raise NoHeicDecoder
+    fault = status.removeprefix(_REFUSED).strip().decode("ascii", "replace")
     raise FileRefused(fault if fault in FAULTS else "broken")
+
+
+@cache
+def _warn_once(missing_feature: str) -> None:
+    log.warning(
+        "pictures and PDFs are decoded without %s, which this system lacks; see docs/security.md#decoding-uploads",
+        missing_feature,
+    )
 
 
 def _send(file: IO[bytes], process: IO[bytes]) -> None:
@@ -100,10 +144,12 @@ def _limit() -> None:
     signal.alarm(MOST_WAITED)
 
 
-def _answer(module: str, name: str, arguments: str) -> bytes:
+def _response(task: Task, arguments: list[Any]) -> bytes:
     file = io.BytesIO(sys.stdin.buffer.read())
     try:
-        made = getattr(importlib.import_module(module), name)(file, *json.loads(arguments))
+        made = task(file, *arguments)
+    except NoHeicDecoder:
+        return _NO_HEIC_DECODER
     except FileRefused as error:
         return _REFUSED + b" " + error.fault.encode()
     except MemoryError:
@@ -113,6 +159,18 @@ def _answer(module: str, name: str, arguments: str) -> bytes:
     return _SAME if made is None else _MADE + b"\n" + made
 
 
-if __name__ == "__main__":
+def _main(module: str, name: str, arguments: str) -> None:
     _limit()
-    sys.stdout.buffer.write(_answer(*sys.argv[1:]))
+    task = getattr(importlib.import_module(module), name)
+    output = sys.stdout.buffer
+    output.write(" ".join(sandbox.enter()).encode() + b"\n")
+    output.flush()
+    try:
+        output.write(_response(task, json.loads(arguments)))
+    except Exception as error:
+        output.write(type(error).__name__.encode())
+        raise
+
+
+if __name__ == "__main__":
+    _main(*sys.argv[1:])

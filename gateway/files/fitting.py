@@ -10,15 +10,15 @@ import io
 from collections.abc import Sequence
 from typing import IO, Final
 
-from PIL import Image
+from PIL import Image, UnidentifiedImageError
 
 from contracts.files import JPEG, PDF, PNG
-from gateway.files import videos
+from gateway.files import heic, videos
 from gateway.files.colours import as_seen
 from gateway.files.inspection import MOST_PIXELS
 from gateway.files.refusal import FileRefused
 
-FORMATS: Final = ("JPEG", "PNG", "WEBP", "GIF", "BMP", "DIB", "TIFF", "AVIF", "HEIF")
+FORMATS: Final = ("JPEG", "PNG", "WEBP", "GIF", "BMP", "DIB", "TIFF", "AVIF")
 MOST_PAGES: Final = 200
 
 _QUALITIES: Final = (90, 80)
@@ -45,21 +45,27 @@ def fitted(file: IO[bytes], types: Sequence[str], most: int) -> bytes:
         return _fitted(file, types, most)
     except (OSError, ValueError, SyntaxError) as error:
         # the phone that took the picture can save it as JPEG, so this fault has a text that says how
-        is_heic = videos.begins(_beginning(file)) and b"avif" not in _beginning(file)
-        raise FileRefused("heic" if is_heic else "broken") from error
+        raise FileRefused("heic" if _may_be_heic(file) else "broken") from error
 
 
-def _beginning(file: IO[bytes]) -> bytes:
+def _may_be_heic(file: IO[bytes]) -> bool:
     file.seek(0)
-    return file.read(12)
+    beginning = file.read(12)
+    return videos.begins(beginning) and b"avif" not in beginning
+
+
+def _opened(file: IO[bytes]) -> Image.Image:
+    try:
+        return Image.open(file, formats=FORMATS)
+    except UnidentifiedImageError:
+        if not _may_be_heic(file):
+            raise
+    file.seek(0)
+    return heic.decode(file.read(), MOST_PIXELS)
 
 
 def _fitted(file: IO[bytes], types: Sequence[str], most: int) -> bytes:
-    # import it here: the gateway itself imports this module, but never decodes a HEIC
-    import pi_heif
-
-    pi_heif.register_heif_opener(thumbnails=False, depth_images=False, aux_images=False)
-    with Image.open(file, formats=FORMATS) as picture:
+    with _opened(file) as picture:
         if picture.format == "TIFF":
             pages = _pages(picture)
             if len(pages) > 1:

@@ -15,3 +15,10 @@ class FileRefused(Exception):
 
 class FileMissing(ServiceError):
     """A service knows the file, but the store has lost it."""
+
+
+class NoHeicDecoder(FileRefused):
+    """The system has no libheif that may be used. The sender is asked for a JPEG, and operators get a warning."""
+
+    def __init__(self) -> None:
+        super().__init__("heic")

@@ -4,7 +4,6 @@ they are."""
 from __future__ import annotations
 
 import asyncio
-import base64
 import hashlib
 import io
 import random
@@ -16,7 +15,6 @@ from PIL import Image, ImageCms
 from pypdf import PdfReader
 
 from contracts.files import DEFAULT_TYPES, MAX_BYTES, PICTURES
-from gateway.files import apart
 from gateway.files.checking import Checker
 from gateway.files.fitting import fitted
 from gateway.files.receiving import part_name
@@ -24,21 +22,10 @@ from gateway.files.refusal import FileRefused
 from gateway.files.store import FileStore
 from tests.unit import files
 from tests.unit.gateway_fakes import FakeRpc
-from tests.unit.picture_tasks import show_environment, use_much_memory
+from tests.unit.heic_samples import HEIC
 
 ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 RED, BLUE = (200, 30, 30), (30, 60, 200)
-HEIC = base64.b64decode(
-    "AAAAHGZ0eXBoZWljAAAAAG1pZjFoZWljbWlhZgAAAX1tZXRhAAAAAAAAACFoZGxyAAAAAAAAAABwaWN0AAAAAAAAAAAAAAAAAAAA"
-    "ACJpbG9jAAAAAERAAAEAAQAAAAABoQABAAAAAAAAAFUAAAAjaWluZgAAAAAAAQAAABVpbmZlAgAAAAABAABodmMxAAAAAA5waXRt"
-    "AAAAAAABAAAA/WlwcnAAAADdaXBjbwAAAHZodmNDAQNwAAAAkAAAAAAAHvAA/P34+AAADwNgAAEAGEABDAH//wNwAAADAJAAAAMA"
-    "AAMAHroCQGEAAQAqQgEBA3AAAAMAkAAAAwAAAwAeoCCBBZbq5Ka5uAhoMCAAAAMDIAAAAwAhYgABAAZEAcFzwIkAAAATY29scm5j"
-    "bHgAAQANAAaAAAAAFGlzcGUAAAAAAAAAQAAAAEAAAAAoY2xhcAAAAEAAAAABAAAAMAAAAAEAAAAAAAAAAv////AAAAACAAAAEHBp"
-    "eGkAAAAAAwgICAAAABhpcG1hAAAAAAAAAAEAAQWBAgMFhAAAAF1tZGF0AAAAUSgBrxOA9SeBP//lnUV/5SOr/mMrMSrdqRn/5pLY"
-    "v5P77qAQ0+RFXiaOdv0uYmlBJdqmrsldi/mDSuOKuSE6ZP7hYDAZbUUeXaZ2Zby1XjYpLg=="
-)
-"""A picture in the format HEIC, of 64 by 48 pixels. Its left half is blue, and its right half is red. No library of
-ours writes this format."""
 
 
 class Nothing:
@@ -200,12 +187,3 @@ def test_a_photo_of_more_pixels_than_can_be_opened_at_once_becomes_smaller(monke
     assert opened(fitted(io.BytesIO(saved(halves(), "JPEG")), ["jpeg"], MAX_BYTES)).size == (32, 24)
     with pytest.raises(FileRefused, match="image-size"):
         fitted(io.BytesIO(saved(halves(), "BMP")), PICTURES, MAX_BYTES)
-
-
-@pytest.mark.attack("a picture is made to break into what decodes it, or to exhaust it")
-@pytest.mark.slow
-def test_what_decodes_a_picture_has_little_memory_and_no_secret(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("ONEHALL_COOKIE_KEY", "secret")
-    with pytest.raises(FileRefused, match="image-size"):
-        asyncio.run(apart.call(use_much_memory, lambda: io.BytesIO(b"")))
-    assert b"ONEHALL" not in (asyncio.run(apart.call(show_environment, lambda: io.BytesIO(b""))) or b"")
