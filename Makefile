@@ -59,12 +59,13 @@ chaos: setup-chaos ## run the tests of faults and deployments: killed processes 
 	@$(BIN)/python -m pytest tests/chaos tests/installed tests/compose tests/kubernetes -m "long or not long" -v $(ARGS); \
 	code=$$?; $(if $(ARGS),,$(SEARCH) || code=$$?;) exit $$code
 
-check: setup-check ## format, lint, types, import contracts, deployment files
+check: setup-check ## format, lint, types, import contracts, undeclared imports, deployment files
 	@$(BIN)/ruff format --check .
 	@$(BIN)/ruff check .
 	@$(BIN)/python -m tests.node.lint
 	@$(BIN)/mypy
 	@$(BIN)/lint-imports
+	@$(BIN)/python -m deploy.check.imports
 	@$(BIN)/python -m deploy.check
 
 bench: setup ## measure, and print a table of ratios (ARGS=start: only the start and the idle platform; rules, platform, scale, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the released ones)
