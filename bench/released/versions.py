@@ -17,8 +17,8 @@ from onehall.local.environment import is_ours
 from onehall.local.postgres_programs import PROGRAMS
 from onehall.local.state import ROOT, State
 
-RELEASED = ("11ca28c", "f795713", "235fa0e")
-"""The commits of the released versions, the oldest first."""
+RELEASED = ("11ca28c", "f795713", "235fa0e", "761f833")
+"""The commits of the releases from 0.1 on, the oldest first."""
 
 TODAY = "today"
 

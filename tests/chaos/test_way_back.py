@@ -27,6 +27,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 BACK = re.search(r"```yaml\n(services:.*?)```", (ROOT / "docs" / "upgrade.md").read_text(), re.DOTALL)[1]
 """The file `back.yml` in the guide."""
+NEED_BACK = RELEASED[:3]
+"""The releases whose migration fails on a newer schema."""
 
 
 @pytest.mark.parametrize("commit", RELEASED)
@@ -43,7 +45,7 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
         processes.start(new, new.programs)
         people, ledger = People(platform), Ledger(platform, {})
         stack.callback(people.leave)
-        pass_migration(old, ledger)
+        pass_migration(old, ledger, commit)
         with under_load(people, at_once=2) as load:
             for name in ("gateway", *(name for name in old.programs if name != "gateway")):
                 processes.roll(old, [name], lambda: None)
@@ -62,13 +64,16 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
     gc.collect()
 
 
-def pass_migration(old, ledger):
+def pass_migration(old, ledger, commit):
     """Do what the guide says for Compose, whose containers wait for the migration of the former release."""
 
     def revisions():
         return [ledger.query(service, "SELECT version_num FROM alembic_version") for service in topology.SERVICES]
 
     before = revisions()
-    service = yaml.safe_load(BACK)["services"]["migrate"]
-    assert "Can't locate revision" in old.execute(*service["entrypoint"])
+    if commit in NEED_BACK:
+        service = yaml.safe_load(BACK)["services"]["migrate"]
+        assert "Can't locate revision" in old.execute(*service["entrypoint"])
+    else:
+        old.run("chassis.migrate")
     assert revisions() == before

@@ -17,6 +17,7 @@ import pytest
 
 from cli.__main__ import onehall
 from contracts.asyncapi import document as asyncapi
+from contracts.release import VERSION
 from departments.__main__ import main as subscribe
 from departments.answering import main as answer
 from departments.dead import main as dead
@@ -31,7 +32,7 @@ from tests.contract.stricter import Comparison
 from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
 
 RELEASED = Path(__file__).parent / "released"
-API = ("openapi", "openapi-second", "openapi-third")
+API = ("openapi", "openapi-second", "openapi-third", "openapi-fourth")
 COMMANDS = (
     (onehall, "onehall"),
     (subscribe, "onehall-subscribe"),
@@ -43,8 +44,8 @@ BOUNDS = {"ge": "minimum", "le": "maximum"}
 """The names of limits in the descriptions of the first release, with the names that the same limits have now."""
 
 STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'string'}"
-"""The only difference that breaks no program. The member was described as null and nothing else, which the usual
-generators of clients cannot read. The answer is still null."""
+"""The only difference that breaks no program. Before 0.4 the member was described as null and nothing else, which the
+usual generators of clients cannot read. The answer is still null."""
 
 
 def released(name):
@@ -61,7 +62,7 @@ def openapi():
 
 @pytest.mark.parametrize("release", API)
 def test_the_api_takes_and_gives_what_it_did(openapi, release):
-    assert list(Comparison(released(release), openapi).operations()) == [STILL_NULL]
+    assert list(Comparison(released(release), openapi).operations()) == ([STILL_NULL] if release in API[:3] else [])
 
 
 @pytest.mark.parametrize("release", API)
@@ -120,9 +121,9 @@ def test_a_change_that_breaks_programs_is_found(openapi, place, change, fault):
     assert any(fault in each for each in Comparison(released("openapi"), changed).operations())
 
 
-@pytest.mark.parametrize("release", ["asyncapi", "asyncapi-third"])
+@pytest.mark.parametrize("release", ["asyncapi", "asyncapi-third", "asyncapi-fourth"])
 def test_events_say_what_they_did(release):
-    old, new = released(release), asyncapi("0.1.0", "https://hall.example")
+    old, new = released(release), asyncapi(VERSION, "https://hall.example")
     schemas = Comparison(old, new)
     assert old["channels"].keys() <= new["channels"].keys()
     for name, message in old["components"]["messages"].items():
@@ -130,7 +131,7 @@ def test_events_say_what_they_did(release):
         assert list(schemas.given(name, message["payload"], payload)) == []
 
 
-@pytest.mark.parametrize("release", ["offered", "offered-third"])
+@pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
 def test_the_commands_take_what_they_did(release):
     now = {}
     for command, name in COMMANDS:
@@ -143,7 +144,7 @@ def test_the_commands_take_what_they_did(release):
         assert demanded <= {parameter for parameter, facts in parameters.items() if "is required" in facts}, name
 
 
-@pytest.mark.parametrize("release", ["offered", "offered-third"])
+@pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
 def test_the_packages_hold_the_names_that_they_did(release):
     now = dict(offered.names("contracts")) | dict(offered.names("departments"))
     gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
