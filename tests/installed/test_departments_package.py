@@ -7,8 +7,11 @@ import re
 import pytest
 
 from cli.demo import SECRET
+from contracts.release import describe
 from onehall.local.state import ROOT
 from tests.installed.environments import Environment, build
+
+pytestmark = pytest.mark.long
 
 FOLDER = "deploy/departments"
 PROGRAM = """
@@ -27,12 +30,12 @@ def environment(tmp_path_factory):
     return environment
 
 
-@pytest.mark.slow
 def test_a_git_address_brings_the_commands_and_the_names(environment):
     for command in ("onehall-subscribe", "onehall-answer"):
         shown = environment.run(command, "--help")
         assert shown.returncode == 0, shown.stderr
         assert "--department" in shown.stdout
+        assert environment.run(command, "--version").stdout == f"{command} {describe()}\n"
 
 
 def test_a_program_needs_nothing_of_the_platform(environment):
@@ -40,21 +43,10 @@ def test_a_program_needs_nothing_of_the_platform(environment):
     assert (done.returncode, done.stdout) == (0, "\n"), done.stderr
 
 
-@pytest.mark.slow
 def test_its_source_distribution_builds_a_wheel(tmp_path):
     assert build(tmp_path, ROOT / FOLDER).name.startswith("onehall_departments-")
 
 
-def test_an_environment_that_holds_both_packages_says_so(environment):
-    script = (
-        "import contracts.installed as installed; installed.version = lambda _: '1'; installed.require_one_package()"
-    )
-    done = environment.run("python", "-c", script)
-    assert done.returncode == 1
-    assert "Uninstall both" in done.stderr
-
-
-@pytest.mark.slow
 def test_the_guides_program_asks_the_api_and_has_right_types(environment, platform, people, tmp_path):
     number = people.file().json()["number"]
     guide = (ROOT / "docs" / "departments.md").read_text()

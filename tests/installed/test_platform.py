@@ -8,6 +8,7 @@ import re
 import httpx2
 import pytest
 
+from contracts.release import describe
 from onehall.local.state import ROOT
 from tests.installed.environments import Environment, build
 
@@ -32,6 +33,7 @@ def test_an_installed_platform_starts_with_styled_pages_and_plays_its_story(envi
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 
+    assert onehall("--version") == f"onehall {describe()}\n"
     try:
         assert BASE in onehall("up")
         page = httpx2.get(f"{BASE}/").raise_for_status().text
