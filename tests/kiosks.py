@@ -1,4 +1,4 @@
-"""A browser at a kiosk in which somebody has signed in by phone, for tests that begin there."""
+"""A browser at a kiosk in which somebody has signed in by phone, and the accessibility check of its pages."""
 
 from __future__ import annotations
 
@@ -6,9 +6,13 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import httpx2
 from playwright.sync_api import Browser, Page, ViewportSize
 
-from tests.e2e.test_pages import QUICK, follow, open_signed_in, visiting
+from cli.demo import PASSWORD
+from tests import accessibility
+from tests.e2e.test_pages import AS_PAGE, QUICK, visiting
+from tests.processes import SLOW
 
 UPRIGHT, WIDE = ViewportSize(width=1080, height=1920), ViewportSize(width=1920, height=1080)
 
@@ -22,8 +26,21 @@ def at_kiosk(
         waiting = kiosk.request.post("/kiosk/start", headers={"Origin": base}).text()
         code = re.search(r"[B-Z]{4}-[B-Z]{4}", waiting)
         assert code is not None
-        with visiting(browser, base, scripts=False) as phone:
-            open_signed_in(phone, f"/device?user_code={code[0]}", username)
-            follow(phone.locator("button[value=allow]"))
+        _allow_by_phone(base, username, code[0])
         assert kiosk.request.get("/kiosk/wait").ok
         yield kiosk
+
+
+def _allow_by_phone(base: str, username: str, code: str) -> None:
+    """Sign in and allow the kiosk, over HTTP. `e2e/test_places.py` does this in a browser."""
+    with httpx2.Client(base_url=base, headers=AS_PAGE, follow_redirects=True, timeout=SLOW) as phone:
+        login = phone.get("/device", params={"user_code": code}).raise_for_status()
+        phone.post(login.url, data={"username": username, "password": PASSWORD}).raise_for_status()
+        phone.post("/device", data={"user_code": code, "decision": "allow"}).raise_for_status()
+
+
+def require_accessible(page: Page, language: str, screen: ViewportSize) -> None:
+    """Check a page at the size of a kiosk's screen. The quick check runs axe only on the upright one."""
+    accessibility.require_fitting(page, language, screen)
+    if screen == UPRIGHT or accessibility.is_full:
+        accessibility.require_no_violations(page, language)

@@ -25,6 +25,7 @@ def test_a_citizen_reads_who_opened_the_case_and_why(people, log):
     wait_until("both looks are in the log", lambda: log(number) == seen)
 
 
+@pytest.mark.no_retry
 def test_a_citizen_reads_who_opened_their_rating_and_not_who_opened_an_anonymous_one(platform, people, log):
     named, anonymous = (people.file().json()["number"] for _ in range(2))
     citizen, officer = people.sign_in("citizen"), people.sign_in("officer")
@@ -52,7 +53,8 @@ def test_a_purpose_that_is_none_is_refused(people):
     assert answer.json()["errors"][0]["pointer"] == "/purpose"
 
 
+@pytest.mark.no_retry
 def test_an_officer_does_not_read_a_citizens_log(people):
-    subject = people.sign_in("citizen").get("/api/v1/cases").json()["items"][0]["applicant"]
+    subject = people.file().raise_for_status().json()["applicant"]
     for person, status in (("officer", 403), ("auditor", 200)):
         assert people.sign_in(person).get("/api/v1/access-log", params={"subject": subject}).status_code == status

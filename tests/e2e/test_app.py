@@ -10,21 +10,24 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.accessibility import PHONE
 from tests.e2e.test_pages import (
-    PHONE,
     QUICK,
     base,
     browser,
     follow,
     needs_chromium,
-    open_answers,
+    open_signed_in,
     press,
     say,
     sign_in,
     sign_out_online,
     speak,
+    submit,
+    visiting,
 )
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
+from tests.variants import long
 
 __all__ = ("base", "browser")
 
@@ -74,6 +77,7 @@ def phone(browser: Browser, base: str) -> Iterator[Page]:
     context = browser.new_context(
         base_url=base, viewport=PHONE, has_touch=True, is_mobile=True, locale="en", user_agent=QUICK
     )
+    context.set_default_timeout(SLOW * 1000)
     speak(context, base, "en")
     yield context.new_page()
     context.close()
@@ -81,9 +85,7 @@ def phone(browser: Browser, base: str) -> Iterator[Page]:
 
 def open_item(page: Page, username: str) -> None:
     """Sign in to the app, and open a service item. Wait until the app has stored its empty form for later."""
-    page.goto("/app/cases")
-    sign_in(page, username)
-    page.goto(ITEM)
+    open_signed_in(page, f"/app/login?next={ITEM}", username)
     wait_until("the form is kept", lambda: page.evaluate(KEPT_FORMS))
     # the form may be there from the person before
     wait_until("the phone knows who has it", lambda: page.evaluate(KNOWS_WHO))
@@ -91,8 +93,6 @@ def open_item(page: Page, username: str) -> None:
 
 def begin_anew(page: Page) -> None:
     page.goto(f"{ITEM}/apply?anew=1")
-    # the address may be known from a case of another test
-    open_answers(page)
 
 
 def type_without_network(page: Page, address: str) -> None:
@@ -136,6 +136,17 @@ def test_browsers_can_install_the_app(phone):
     assert manifest["name"]
     assert icons == [icon["sizes"] for icon in manifest["icons"]]
     assert {"192x192", "512x512"} <= set(icons)
+
+
+def test_without_scripts_the_app_files_a_case(browser, base, people):
+    with visiting(browser, base, scripts=False) as phone:
+        phone.set_viewport_size(PHONE)
+        phone.goto(f"{ITEM}/apply")
+        sign_in(phone)
+        submit(phone, people.example("residence-permit"))
+        expect(phone).to_have_url(re.compile("/app/cases/[0-9]"))
+        number = phone.locator(".oh-number").first.inner_text()
+    assert [(entry["event"], entry["channel"]) for entry in people.history(number)] == [("case.submitted", "app")]
 
 
 def test_a_form_begun_without_a_network_is_there_once_when_it_is_back(phone, people):
@@ -363,7 +374,7 @@ SPEAK_CHINESE = """async () => {
 """Does what a page does after a change of language. Returns the languages of the kept pages."""
 
 
-@pytest.mark.parametrize("failing", ["**/app/offline", "**/app/offline/items/*"])
+@pytest.mark.parametrize("failing", ["**/app/offline/items/*", long("**/app/offline")])
 def test_a_kept_page_that_a_gateway_fails_to_give_stays_and_is_fetched_later(phone, failing):
     open_item(phone, "citizen2")
     phone.context.route(failing, lambda route: route.fulfill(status=503))

@@ -6,17 +6,18 @@ from playwright.sync_api import expect
 
 from chassis import clock
 from chassis.working_days import day_of
+from tests.accessibility import require_for_everybody
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
-    require_for_everybody,
-    ways,
+    open_signed_in,
+    visiting,
     words_of,
 )
-from tests.e2e.test_worklist import working
 from tests.processes import wait_until
+from tests.variants import ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -29,10 +30,10 @@ PLACE, GUEST = "8 Renmin Road", "Ms Li"
 def test_another_department_gives_its_opinion_on_a_case(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     with (
-        working(browser, base, EXPERT, language, scripts=scripts) as expert,
-        working(browser, base, OFFICER, language, scripts=scripts) as officer,
+        visiting(browser, base, language, scripts=scripts) as expert,
+        visiting(browser, base, language, scripts=scripts) as officer,
     ):
-        officer.goto(f"/cases/{number}")
+        open_signed_in(officer, f"/cases/{number}", OFFICER)
         follow(officer.locator(f"a[href='/cases/{number}/opinions']"))
         officer.locator("#to").select_option("market-regulation")
         follow(officer.locator("main form button").last)
@@ -43,7 +44,7 @@ def test_another_department_gives_its_opinion_on_a_case(browser, base, people, l
         follow(officer.locator("main form button").last)
         expect(officer.locator("#opinions")).to_contain_text(QUESTION)
 
-        expert.goto("/work")
+        open_signed_in(expert, "/work", EXPERT)
         follow(expert.locator("a[href='/work?shown=opinions']"))
         if scripts:
             require_for_everybody(expert, language)
@@ -72,8 +73,8 @@ def test_a_site_visit_is_told_and_the_clock_waits_for_the_officer(browser, base,
     number = people.file().json()["number"]
     people.act(OFFICER, number, "accept").raise_for_status()
     today = day_of(clock.now()).isoformat()
-    with working(browser, base, OFFICER, language, scripts=scripts) as officer:
-        officer.goto(f"/cases/{number}")
+    with visiting(browser, base, language, scripts=scripts) as officer:
+        open_signed_in(officer, f"/cases/{number}", OFFICER)
         follow(officer.locator(f"a[href='/cases/{number}/appointment']"))
         officer.locator("#on").fill(today)
         officer.locator("#time").fill("14:30")
@@ -88,8 +89,8 @@ def test_a_site_visit_is_told_and_the_clock_waits_for_the_officer(browser, base,
         if scripts:
             require_for_everybody(officer, language)
 
-        with working(browser, base, "citizen", language, scripts=scripts) as citizen:
-            citizen.goto(f"/cases/{number}")
+        with visiting(browser, base, language, scripts=scripts) as citizen:
+            open_signed_in(citizen, f"/cases/{number}")
             for said in ("14:30", PLACE, GUEST):
                 expect(citizen.locator("#next")).to_contain_text(said)
             if scripts:

@@ -64,6 +64,7 @@ def test_a_refused_sign_in_says_the_same_whatever_the_reason(browser, username, 
     [{"client_id": "nobody"}, {"redirect_uri": "https://evil.example/callback"}, {"redirect_uri": None}],
     ids=str,
 )
+@pytest.mark.no_retry
 def test_an_unknown_client_or_address_is_never_redirected_to(browser, change):
     response = browser.get("/oauth/authorize", params=authorization(**change))
     if change == {"redirect_uri": None}:
@@ -75,6 +76,7 @@ def test_an_unknown_client_or_address_is_never_redirected_to(browser, change):
 
 
 @pytest.mark.parametrize("change", [{"code_challenge": None}, {"code_challenge_method": "plain"}], ids=str)
+@pytest.mark.no_retry
 def test_without_pkce_s256_no_code_is_given(browser, change):
     response = browser.get("/oauth/authorize", params=authorization(**change))
     assert response.headers["Location"].startswith(APP.redirect_uri)
@@ -82,6 +84,7 @@ def test_without_pkce_s256_no_code_is_given(browser, change):
     assert "code=" not in response.headers["Location"]
 
 
+@pytest.mark.no_retry
 def test_a_code_works_once(browser, base):
     url = httpx2.URL(f"{base}/oauth/authorize", params=authorization())
     answer = httpx2.URL(authorize(browser, str(url), APP.redirect_uri, "citizen", "onehall-demo"))
@@ -106,6 +109,7 @@ def test_a_form_that_breaks_its_schema_is_told_every_wrong_field(people):
     assert {error["pointer"] for error in problem["errors"]} >= {f"/form/{name}" for name in wrong}
 
 
+@pytest.mark.no_retry
 def test_another_citizens_case_is_not_there(people):
     number = people.file("citizen").json()["number"]
     stranger = people.sign_in("citizen2")
@@ -115,6 +119,7 @@ def test_another_citizens_case_is_not_there(people):
     assert number not in stranger.get("/api/v1/cases").text
 
 
+@pytest.mark.no_retry
 def test_another_departments_officer_does_not_see_the_case(people):
     number = people.file("citizen").json()["number"]
     problem_of(people.sign_in("officer2").get(f"/api/v1/cases/{number}"), 404)
@@ -122,6 +127,7 @@ def test_another_departments_officer_does_not_see_the_case(people):
 
 
 @pytest.mark.bad_input("an action that the status forbids")
+@pytest.mark.no_retry
 def test_an_action_that_the_status_forbids_is_409_and_one_that_the_person_may_not_do_403(people):
     number = people.file("citizen").json()["number"]
     problem_of(people.act("officer", number, "approve"), 409)
@@ -139,6 +145,7 @@ def test_a_rating_is_given_once_by_the_applicant_after_the_end(people):
     problem_of(people.rate(number), 409)
 
 
+@pytest.mark.no_retry
 def test_the_same_idempotency_key_gives_the_same_case_and_another_body_is_refused(people):
     key = str(uuid.uuid4())
     first, again = people.file(key=key), people.file(key=key)
@@ -170,6 +177,7 @@ def foreign_token(base):
 
 
 @pytest.mark.parametrize("kind", ["none", "garbage", "foreign", "id token"])
+@pytest.mark.no_retry
 def test_without_a_token_of_ours_for_this_api_the_answer_is_401(base, people, kind):
     tokens = {
         "none": lambda: None,

@@ -115,6 +115,7 @@ def case(people) -> str:
 
 
 @pytest.mark.bad_input("two officers who decide at once")
+@pytest.mark.no_retry
 def test_of_two_who_decide_at_once_one_wins_and_the_other_is_told(people, case):
     people.act("clerk", case, "accept").raise_for_status()
     officer = people.sign_in("officer")
@@ -136,6 +137,7 @@ def test_of_two_who_decide_at_once_one_wins_and_the_other_is_told(people, case):
 
 
 @pytest.mark.bad_input("an action by the wrong department")
+@pytest.mark.no_retry
 def test_an_action_by_the_wrong_department(people, case):
     with nothing_saved(people, case):
         for action in ("accept", "claim", "refuse", "request_correction"):
@@ -143,6 +145,7 @@ def test_an_action_by_the_wrong_department(people, case):
 
 
 @pytest.mark.bad_input("one idempotency key for two filings, the documents included")
+@pytest.mark.no_retry
 def test_one_key_for_another_request(people):
     key = {"Idempotency-Key": str(uuid.uuid4())}
     citizen = people.sign_in("citizen")

@@ -22,13 +22,13 @@ from tests.e2e.test_pages import (
     open_signed_in,
     press,
     say,
-    sign_in,
     visiting,
 )
 from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.processes import wait_until
 from tests.unit.files import PDF
+from tests.variants import long
 
 __all__ = ("base", "browser", "draft", "paper", "phone")
 
@@ -66,15 +66,21 @@ def lose(page: Page, address: str, method: str, *, after: int = 0, times: int = 
     return seen
 
 
-@pytest.mark.parametrize("place", ["", "/app"], ids=["web", "app"])
-@pytest.mark.parametrize("hangs", [False, True], ids=["lost", "never answered"])
+@pytest.mark.parametrize(
+    ("place", "hangs"),
+    [
+        pytest.param("", False, id="lost-web"),
+        pytest.param("/app", True, id="never answered-app"),
+        long("/app", False, id="lost-app"),
+        long("", True, id="never answered-web"),
+    ],
+)
 def test_a_lost_question_after_an_upload_blocks_no_form(
     browser: Browser, base: str, people: People, place: str, hangs: bool
 ) -> None:
     with visiting(browser, base) as page:
         page.clock.install()
-        page.goto(place + page_to_correct(people, document="identity-card"))
-        sign_in(page, "citizen2")
+        open_signed_in(page, place + page_to_correct(people, document="identity-card"), "citizen2")
         asked = lose(page, "**/uploads/*", "GET", hangs=hangs)
         page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(
             {"name": "card.pdf", "mimeType": "", "buffer": PDF}
@@ -87,8 +93,7 @@ def test_a_lost_question_after_an_upload_blocks_no_form(
 
 
 def test_what_is_sent_into_a_lost_network_is_there_after_trying_again(phone: Page, people: People) -> None:
-    phone.goto(f"/app{page_to_correct(people, field='current_address')}")
-    sign_in(phone, "citizen2")
+    open_signed_in(phone, f"/app{page_to_correct(people, field='current_address')}", "citizen2")
     phone.evaluate("navigator.serviceWorker.ready")
     phone.reload()
     phone.locator("#current_address").fill(TYPED)
@@ -187,7 +192,7 @@ def test_a_save_whose_answer_is_lost_is_no_answer_of_somebody_else(browser: Brow
         # conflicts are shown together with this
         expect_said(page, "draft.saved-at")
         assert citizen.get(f"/api/v1/drafts/{made}").json()["form"]["current_address"] == f"{TYPED} A"
-        assert page.locator("#draft-conflicts button").count() == 0
+        expect(page.locator("#draft-conflicts button")).to_have_count(0)
     citizen.delete(f"/api/v1/drafts/{made}")
 
 

@@ -1,10 +1,12 @@
 """Staff begin with their work, and the navigation leads to everything else. The tests count the clicks."""
 
+import re
 import sys
 import uuid
-from urllib.parse import urlsplit
 
+import httpx2
 import pytest
+from playwright.sync_api import expect
 
 from cli.demo import PASSWORD
 from gateway.languages import CATALOGUES
@@ -16,8 +18,8 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     needs_chromium,
     sign_in,
     visiting,
-    ways,
 )
+from tests.variants import ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -32,8 +34,11 @@ BEGIN = {
 ENTRIES = ".oh-navigation li a"
 
 
-def path_of(page):
-    return urlsplit(page.url).path
+def navigation_of(response: httpx2.Response) -> dict[str, bool]:
+    """Map each link of a page's navigation to whether it is marked as the current page."""
+    navigation = response.text.partition(" oh-navigation")[2].partition("</ul>")[0]
+    links = re.findall(r'<a [^>]*href="([^"]+)"([^>]*)>', navigation)
+    return {address: 'aria-current="page"' in rest for address, rest in links}
 
 
 def begin(page, username):
@@ -41,7 +46,6 @@ def begin(page, username):
     page.goto("/")
     follow(page.locator("a[href='/login/start']"))
     sign_in(page, username)
-    page.wait_for_load_state()
 
 
 @pytest.fixture(scope="module")
@@ -55,16 +59,18 @@ def clerk_and_officer(onehall):
 
 
 @pytest.mark.parametrize("username", BEGIN)
-def test_two_clicks_lead_to_work_and_one_more_to_each_page_of_the_navigation(browser, base, username):  # noqa: F811
-    with visiting(browser, base) as page:
-        begin(page, username)
-        assert path_of(page) == BEGIN[username]
-        for address in [each.get_attribute("href") for each in page.locator(ENTRIES).all()]:
-            follow(page.locator(f"{ENTRIES}[href='{address}']"))
-            page.wait_for_load_state()
+def test_two_clicks_lead_to_work_and_one_more_to_each_page_of_the_navigation(base, username):  # noqa: F811
+    with httpx2.Client(base_url=base, headers={"Accept": "text/html"}, follow_redirects=True) as client:
+        assert 'href="/login/start"' in client.get("/").text
+        response = client.post(client.get("/login/start").url, data={"username": username, "password": PASSWORD})
+        assert response.url.path == BEGIN[username]
+        addresses = list(navigation_of(response))
+        assert BEGIN[username] in addresses
+        for address in addresses:
+            response = client.get(address)
             # the page is neither refused, nor does it ask for a password
-            assert path_of(page) == address
-            assert page.locator(f"{ENTRIES}[aria-current=page]").get_attribute("href") == address
+            assert (response.status_code, response.url.path) == (httpx2.codes.OK, address)
+            assert [each for each, is_current in navigation_of(response).items() if is_current] == [address]
 
 
 @ways
@@ -78,8 +84,7 @@ def test_who_is_clerk_and_officer_has_both_and_their_own_matters_one_click_apart
     say = CATALOGUES[language]
     with visiting(browser, base, language, scripts=scripts) as page:
         begin(page, clerk_and_officer)
-        assert path_of(page) == "/work"
+        expect(page).to_have_url(f"{base}/work")
         for key, address in (("navigation.counter", "/hall/"), ("navigation.own", "/"), ("work.title", "/work")):
             follow(page.locator(ENTRIES).get_by_text(say(key), exact=True))
-            page.wait_for_load_state()
-            assert path_of(page) == address
+            expect(page).to_have_url(base + address)

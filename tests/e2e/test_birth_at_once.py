@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from onehall.local.evidence_registers import BIRTHS
+from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
 from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    PHONE,
     base,
     browser,
     follow,
@@ -19,10 +19,10 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     open_signed_in,
     press,
     visiting,
-    ways,
     words_of,
 )
 from tests.e2e.test_registering import begin, give_codes, give_details, let_it_wait, new_number
+from tests.variants import ways, without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -46,7 +46,7 @@ def test_a_birth_is_one_confirmation(browser: Browser, base: str, people, langua
     assert case["form"]["household_address"], "the address comes from the household register"
 
 
-@pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
+@without_scripts
 def test_who_has_just_registered_is_somebody(browser: Browser, base: str, platform, scripts: bool) -> None:  # noqa: F811
     with visiting(browser, base, "zh-Hans", scripts=scripts) as page:
         page.set_viewport_size(PHONE)
@@ -58,6 +58,7 @@ def test_who_has_just_registered_is_somebody(browser: Browser, base: str, platfo
         go_the_way(page, new_certificate())
 
 
+@pytest.mark.long
 def test_the_check_leads_back_to_where_it_was_needed(browser: Browser, base: str, platform) -> None:  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
         page.goto("/items/birth/apply")
@@ -66,15 +67,15 @@ def test_the_check_leads_back_to_where_it_was_needed(browser: Browser, base: str
         give_details(page, new_number(1891))
         let_it_wait(page)
         page.wait_for_url("**/items/birth/apply")
-        assert page.locator("#birth_certificate_number").count() == 0, (
-            "registers answer only for people whose identity was checked"
-        )
+        # registers answer only for people whose identity was checked
+        expect(page.locator("#birth_certificate_number")).to_have_count(0)
         press(page, "identity.check")
         press(page, "identity.check")
         page.wait_for_url("**/items/birth/apply")
         expect(page.locator("#birth_certificate_number")).to_be_visible()
 
 
+@pytest.mark.long
 def test_what_the_registers_say_is_corrected_in_place(browser: Browser, base: str, people) -> None:  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, "/login/start?next=/items/birth/apply", "citizen2")

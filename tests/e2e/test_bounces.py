@@ -51,7 +51,7 @@ def test_who_cannot_be_reached_reads_it_once_after_signing_in(platform, people, 
             wait_until("the report is handled", lambda: mailbox.count_unseen() == 0)
 
     base = platform.environment["ONEHALL_BASE_URL"]
-    with httpx2.Client(base_url=base, follow_redirects=True, timeout=30) as browser:
+    with httpx2.Client(base_url=base, follow_redirects=True) as browser:
         page = browser.get("/login/start")
         first = browser.post(page.url, data={"username": PERSON, "password": PASSWORD})
         assert first.status_code == 200

@@ -52,6 +52,7 @@ def bound_tokens(base: str, key: Any) -> Any:
     return httpx2.post(f"{base}/oauth/token", data=form, headers={"DPoP": proof}).raise_for_status().json()
 
 
+@pytest.mark.no_retry
 def test_a_bound_token_opens_the_api_with_a_new_proof_each_time(base: str) -> None:
     key = make_key()
     tokens = bound_tokens(base, key)

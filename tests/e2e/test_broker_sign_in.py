@@ -88,6 +88,7 @@ def test_a_disabled_program_is_out_within_seconds_and_comes_back_when_enabled(
     assert connect(ask_token(resource="urn:onehall:rabbitmq")).is_open
 
 
+@pytest.mark.no_retry
 def test_a_token_is_good_where_it_is_for(
     base: str, ask_token: AskToken, connect: Callable[[httpx2.Response], Any]
 ) -> None:

@@ -33,7 +33,7 @@ def base(platform):
 @contextmanager
 def browsing(base, username=None) -> Iterator[httpx2.Client]:
     headers = {"Accept": "text/html", "Accept-Language": "en"}
-    with httpx2.Client(base_url=base, headers=headers, follow_redirects=True, timeout=30) as browser:
+    with httpx2.Client(base_url=base, headers=headers, follow_redirects=True) as browser:
         # the account's own language may be another one
         browser.cookies.set("onehall_language", "en")
         if username:
@@ -246,6 +246,7 @@ def test_a_million_letters_are_refused(author):
     assert write(author, **{"text-en": "x" * 1_000_000}).status_code == httpx2.codes.CONTENT_TOO_LARGE
 
 
+@pytest.mark.no_retry
 def test_citizens_have_no_such_pages(base):
     with browsing(base, "officer2") as other, browsing(base) as citizen:
         assert other.get(HERE).status_code == httpx2.codes.OK
@@ -254,6 +255,7 @@ def test_citizens_have_no_such_pages(base):
             assert citizen.get(address).status_code == httpx2.codes.FORBIDDEN
 
 
+@pytest.mark.no_retry
 def test_who_works_at_a_hall_writes_and_approves_for_its_region_only(base, author):
     with browsing(base, "officer5") as elsewhere:
         for region in ("", "511602"):

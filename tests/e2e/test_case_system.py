@@ -11,18 +11,20 @@ from onehall.local.platform import Platform
 from tests.people import People
 from tests.processes import wait_until
 from tests.sample_system import ITEM, assign, working
+from tests.variants import long
 
-CASES = 12
-
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.no_retry]
 
 
-def test_each_case_has_one_decision_one_note_and_one_file(platform: Platform, people: People, tmp_path: Path) -> None:
+@pytest.mark.parametrize("cases", [6, long(12)])
+def test_each_case_has_one_decision_one_note_and_one_file(
+    platform: Platform, people: People, tmp_path: Path, cases: int
+) -> None:
     with working(platform, tmp_path) as system:
-        numbers = assign(people, [people.file(item=ITEM) for _ in range(CASES)])
-        for decided in range(1, CASES, 3):
+        numbers = assign(people, [people.file(item=ITEM) for _ in range(cases)])
+        for decided in range(1, cases, 3):
             wait_until("it decides", lambda decided=decided: system.count_decided(numbers) >= decided)
             system.kill()
             system.start()
-        wait_until("all are decided", lambda: system.count_decided(numbers) == CASES)
-        assert system.effects(numbers) == {(1, 1, 1): CASES}, system.log()
+        wait_until("all are decided", lambda: system.count_decided(numbers) == cases)
+        assert system.effects(numbers) == {(1, 1, 1): cases}, system.log()

@@ -17,8 +17,8 @@ from pypdf import PdfReader
 
 from services.cases.catalogue import files
 from services.cases.results.domain import last_day
+from tests.accessibility import PHONE
 from tests.e2e.test_pages import (  # noqa: F401 - two are fixtures
-    PHONE,
     answer,
     base,
     begin,
@@ -28,14 +28,13 @@ from tests.e2e.test_pages import (  # noqa: F401 - two are fixtures
     open_signed_in,
     press,
     say,
-    sign_in,
     sign_in_unseen,
     sign_out_online,
     visiting,
-    ways,
 )
 from tests.processes import wait_until
 from tests.unit.files import PDF, picture
+from tests.variants import long, ways, with_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -72,7 +71,6 @@ def has_item(replica: Mapping[str, str], code: str) -> bool:
         f"http://127.0.0.1:{replica['ONEHALL_HTTP_PORT']}/rpc/get_item",
         json={"args": [code], "kwargs": {}},
         headers={"Authorization": f"Bearer {replica['ONEHALL_RPC_SECRET']}"},
-        timeout=30,
     )
     return answer.raise_for_status().json()["error"] is None
 
@@ -128,7 +126,7 @@ def test_a_certificate_is_shown_with_a_code_that_verifies_it(browser, base, peop
         expect(page.get_by_text(say("verify.is-valid"))).to_be_visible()
 
 
-@pytest.mark.parametrize("address", ["/certificates/{}-1", "/cases/{}/result", "/cases/{}"])
+@pytest.mark.parametrize("address", ["/certificates/{}-1", long("/cases/{}/result"), long("/cases/{}")])
 def test_a_code_can_be_scanned_on_a_page_that_the_phone_darkens(address, browser, base, people, short_permit):  # noqa: F811
     """Browsers on Android do this by themselves in the evening. The code keeps its light ground and its dark parts."""
     number = people.file(item=short_permit).raise_for_status().json()["number"]
@@ -160,7 +158,7 @@ def test_a_certificate_shows_its_holders_photo(browser, base, people, short_perm
         open_signed_in(phone, f"/login/start?next=/certificates/{number}-1")
         drawn = phone.locator(".oh-shown__photo")
         assert drawn.evaluate("image => image.decode().then(() => image.naturalWidth)")
-        assert drawn.get_attribute("alt") == say("result.photo")
+        expect(drawn).to_have_attribute("alt", say("result.photo"))
         # whoever has kept it can remove it also when the photo does not arrive
         phone.goto(f"/app/certificates/{number}-1")
         kept = phone.get_by_label(say("certificates.keep"))
@@ -181,8 +179,7 @@ def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser,
     people.close(number)
     with visiting(browser, base) as phone:
         phone.set_viewport_size(PHONE)
-        phone.goto("/app/certificates")
-        sign_in(phone, "citizen2")
+        open_signed_in(phone, "/app/certificates", "citizen2")
         phone.evaluate("navigator.serviceWorker.ready")
         phone.goto(f"/app/certificates/{number}-1")
         code = phone.locator(".oh-shown__code .oh-number").inner_text()
@@ -205,7 +202,7 @@ def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser,
         assert code not in phone.content()
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_nineteen_days_where_half_a_year_is_needed_is_said_at_once_and_again_on_the_day(browser, base, people, scripts):  # noqa: F811
     """Somebody who has lived here for too short a time must learn this as soon as they type the date. Without scripts,
     they must learn it before they hand in any document."""

@@ -14,12 +14,13 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     needs_chromium,
-    sign_in_unseen,
+    open_signed_in,
     visiting,
 )
 from tests.processes import wait_until
 from tests.sent_mails import mails
 from tests.unit.files import picture
+from tests.variants import with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -30,15 +31,14 @@ def mails_about(platform, text):
     return [mail for mail in mails(platform.state) if text in mail.text]
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_the_mail_says_what_is_wrong_with_the_document(platform, browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     sent = {"file": ("lease.jpg", picture("JPEG"), "image/jpeg")}
     mine = people.sign_in("citizen")
     mine.post(f"/api/v1/cases/{number}/documents?document={PAPER}", files=sent).raise_for_status()
     with visiting(browser, base, scripts=scripts) as officer:
-        sign_in_unseen(officer, "officer")
-        officer.goto(f"/cases/{number}")
+        open_signed_in(officer, f"/cases/{number}", "officer")
         reason = officer.locator(f"[name='reason.{PAPER}'][value={INCOMPLETE}]")
         expect(reason).to_be_hidden()
         officer.locator(f"[name=missing][value={PAPER}]").check()
@@ -56,8 +56,7 @@ def test_the_mail_says_what_is_wrong_with_the_document(platform, browser, base, 
     )
     assert NOTE not in mail.text, "an officer's own words are on the page of the case alone"
     with visiting(browser, base, language) as page:
-        sign_in_unseen(page)
-        page.goto(f"/cases/{number}")
+        open_signed_in(page, f"/cases/{number}")
         expect(page.locator("#next")).to_contain_text(WORDS[INCOMPLETE][language])
         expect(page.locator("#next")).to_contain_text(NOTE)
 

@@ -17,12 +17,10 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 )
 from tests.processes import wait_until
 from tests.unit.files import PDF
+from tests.variants import long, with_scripts, without_scripts
 
 ITEM = "residence-permit"
 CARD = "#document-identity-card"
-SLOW = 60_000
-LARGE = PDF[:-6] + b" " * (3 * 2**20) + PDF[-6:]
-both_ways = pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
 
 
 def file_of(name: str, content: bytes = PDF) -> dict[str, object]:
@@ -39,7 +37,7 @@ def asked(people) -> str:
 
 
 @pytest.mark.slow
-@both_ways
+@with_scripts
 def test_a_correction_without_its_document_comes_back_with_all_that_was_typed(browser, base, asked, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
         open_signed_in(page, f"/cases/{asked}/correct")
@@ -73,7 +71,8 @@ def press_twice(page: Page, key: str) -> None:
 
 
 @pytest.mark.slow
-@both_ways
+@without_scripts
+@pytest.mark.no_retry
 def test_a_correction_arrives_while_staff_work_on_the_case_and_may_be_sent_twice(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     ask_for_address(people, number, "Where do you live?")
@@ -82,14 +81,14 @@ def test_a_correction_arrives_while_staff_work_on_the_case_and_may_be_sent_twice
         page.locator("#current_address").fill(MOVED)
         people.act("officer", number, "claim").raise_for_status()
         press_twice(page, "correct.submit")
-        assert page.url == f"{base}/cases/{number}"
+        expect(page).to_have_url(f"{base}/cases/{number}")
         expect(page.locator(".govuk-error-summary")).to_have_count(0)
         assert [each["event"] for each in people.history(number)].count("case.corrected") == 1
 
 
 @pytest.mark.bad_input("an applicant's correction while staff work on the case")
 @pytest.mark.slow
-@both_ways
+@without_scripts
 def test_who_has_not_read_a_newer_request_reads_it_beside_all_that_was_typed(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     ask_for_address(people, number, "Where do you live?")
@@ -140,10 +139,9 @@ def held(page: Page) -> list[Route]:
 def send_during_upload(page, asked):
     """Press the button of the correction while a file is still being uploaded. Return the list with the part of the
     upload that is held back."""
-    page.set_default_timeout(SLOW)
     open_signed_in(page, f"/cases/{asked}/correct")
     routes = held(page)
-    page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf", LARGE))
+    page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf"))
     wait_until("the upload is under way", lambda: page.evaluate("1") and routes)
     page.get_by_role("button", name=say("correct.submit")).click()
     expect(page.get_by_text(say("upload.waiting"))).to_be_visible()
@@ -152,12 +150,12 @@ def send_during_upload(page, asked):
 
 # Chromium 80 does not tell which button was pressed
 @pytest.mark.slow
-@pytest.mark.parametrize("lacking", ["nothing", "SubmitEvent.prototype.submitter"])
+@pytest.mark.parametrize("lacking", ["nothing", long("SubmitEvent.prototype.submitter")])
 def test_a_correction_waits_for_the_upload_and_is_then_sent_by_itself(browser, base, asked, lacking):  # noqa: F811
     with visiting(browser, base) as page:
         page.add_init_script(f"delete window.{lacking}")
         routes = send_during_upload(page, asked)
-        assert page.url.endswith("/correct")
+        expect(page).to_have_url(f"{base}/cases/{asked}/correct")
         routes[0].continue_()
         page.wait_for_url(f"{base}/cases/{asked}")
         expect_history(page, "case.corrected", "case.correction-requested", "case.submitted")
@@ -186,20 +184,19 @@ def draft(people):
 
 def test_without_scripts_chosen_files_go_with_the_application(browser, base, draft):  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
-        page.set_default_timeout(SLOW)
         open_signed_in(page, f"{draft}/check")
         boxes = page.locator("[data-document]").filter(has=page.locator(".govuk-tag--orange"))
+        expect(boxes).not_to_have_count(0)
         count = boxes.count()
-        assert count
         for number, box in enumerate(boxes.all()):
             box.locator("input[type=file]:not([capture])").set_input_files(file_of(f"{number}.pdf"))
         follow(page.locator("#send button"))
         expect(page.get_by_role("status").first).to_contain_text(say("case.submitted-banner"))
-        assert page.locator("[data-document] a[download]").count() >= count
+        expect(page.locator("[data-document] a[download]").nth(count - 1)).to_be_attached()
 
 
 @pytest.mark.slow
-@both_ways
+@without_scripts
 def test_a_draft_is_deleted_when_that_was_asked(browser, base, draft, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
         open_signed_in(page, f"{draft}?saved=1")
@@ -208,12 +205,12 @@ def test_a_draft_is_deleted_when_that_was_asked(browser, base, draft, scripts): 
         page.goto(f"{draft}?saved=1")
         press(page, "draft.delete")
         press(page, "draft.delete")
-        assert page.url == f"{base}/cases"
+        expect(page).to_have_url(f"{base}/cases")
         assert page.goto(draft).status == 404
 
 
 @pytest.mark.slow
-@both_ways
+@without_scripts
 def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts):  # noqa: F811
     number = people.file_with_photo()
     with visiting(browser, base, scripts=scripts) as page:
@@ -236,6 +233,7 @@ def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts
 
 
 @pytest.mark.slow
+@pytest.mark.no_retry
 def test_a_note_of_staff_that_is_sent_twice_is_there_once(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=False) as page:

@@ -1,8 +1,8 @@
 """A clerk serves one person after the other: how many pages, clicks and typed fields that takes."""
 
+import re
 from contextlib import contextmanager
 from io import BytesIO
-from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
@@ -11,23 +11,23 @@ from pypdf import PdfReader
 from cli.demo import SECRET
 from cli.oidc import Client, exchange
 from cli.oidc import sign_in as sign_in_program
-from gateway.languages import LANGUAGES
 from services.cases.catalogue.files import shipped
 from services.identity.demo import ACCOUNTS, PARTICULARS
+from tests.accessibility import require_for_everybody
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
     open_signed_in,
-    require_for_everybody,
     say,
     visiting,
-    ways,
     words_of,
 )
 from tests.e2e.test_registering import new_number
+from tests.processes import SLOW
 from tests.unit.files import picture
+from tests.variants import languages, ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -177,7 +177,7 @@ def test_a_card_is_read_wherever_the_cursor_is_and_asked_about_what_is_unsent(br
         clerk.read(NEXT_CARD)
         clerk.press("counter.next-anyway")
         expect(page.locator(".oh-on-behalf")).to_contain_text("陈*明")
-        assert urlsplit(page.url).path == "/hall/visit/"
+        expect(page).to_have_url(re.compile(r"/hall/visit/(\?|$)"))
 
 
 def test_a_card_read_right_after_the_page_opened_stays_in_no_field(browser, base, known_home):  # noqa: F811
@@ -202,7 +202,7 @@ def test_enter_in_a_field_files_nothing_and_papers_nobody_saw_are_asked_for(brow
         page.locator("#emergency_contact").fill("李明")
         with page.expect_navigation():
             page.locator("#emergency_contact").press("Enter")
-        assert page.url.endswith("/form")
+        expect(page).to_have_url(re.compile("/form$"))
         expect(page.locator("#emergency_contact")).to_have_value("李明")
         page.locator("[name=delivery][value=hall]").check()
         clerk.press("counter.submit-and-accept")
@@ -213,6 +213,7 @@ def test_enter_in_a_field_files_nothing_and_papers_nobody_saw_are_asked_for(brow
     assert history(people, number) == [("case.submitted", "hall", "clerk")]
 
 
+@pytest.mark.long
 def test_a_clerk_files_no_older_answer_over_a_newer_one(browser, base, people, known_home):  # noqa: F811
     citizen, moved = people.sign_in("citizen2"), "四川省广安市广安区建安北路8号"
     with at_counter(browser, base, scripts=False) as clerk:
@@ -255,7 +256,7 @@ def test_who_has_no_account_gets_one_from_card_and_name(browser, base, language,
         assert clerk.counted == (2, 1, 1)
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_pages_are_for_everybody_and_for_fingers(browser, base, known_home, language):  # noqa: F811
     with at_counter(browser, base, language) as clerk:
         page = clerk.page
@@ -273,6 +274,7 @@ def test_the_pages_are_for_everybody_and_for_fingers(browser, base, known_home, 
         context = browser.new_context(
             base_url=base, viewport=TABLETS[0], has_touch=True, storage_state=page.context.storage_state()
         )
+        context.set_default_timeout(SLOW * 1000)
         tablet = context.new_page()
         for address in addresses:
             tablet.goto(address)

@@ -19,6 +19,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     say,
     sign_in,
@@ -26,6 +27,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 )
 from tests.e2e.test_registering import begin, give_codes, give_details, let_it_wait, new_number
 from tests.processes import wait_until
+from tests.variants import long
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -67,8 +69,7 @@ def expect_case(page, number):
 def test_who_gets_a_password_at_the_counter_signs_in_by_the_id_number(browser, base, served):  # noqa: F811
     id_number, number = served
     with visiting(browser, base, scripts=False) as hall, visiting(browser, base, scripts=False) as page:
-        hall.goto("/hall/recovery")
-        sign_in(hall, "clerk")
+        open_signed_in(hall, "/hall/recovery", "clerk")
         hall.locator("#id_number").fill(id_number)
         press(hall, "hall-recovery.button")
         code = hall.locator(".govuk-inset-text").inner_text()
@@ -84,7 +85,7 @@ def test_who_gets_a_password_at_the_counter_signs_in_by_the_id_number(browser, b
         expect_case(page, number)
 
 
-@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+@pytest.mark.parametrize("language", ["zh-Hans", long("en")])
 def test_who_has_registered_alone_finds_the_case_after_showing_the_card(
     browser,  # noqa: F811
     base,  # noqa: F811
@@ -108,8 +109,7 @@ def test_who_has_registered_alone_finds_the_case_after_showing_the_card(
         press(page, "identity.check")
         expect(page.get_by_role("alert")).to_contain_text(words("registry.no-match"))
 
-        hall.goto("/hall/assurance")
-        sign_in(hall, "clerk")
+        open_signed_in(hall, "/hall/assurance", "clerk")
         hall.locator("#username").fill(said["phone"])
         hall.locator("#id_number").fill(id_number)
         press(hall, "hall-assurance.button")

@@ -1,17 +1,21 @@
-"""With the installed commands, a department sends any event to its program, and puts back or drops what the program
+"""With its commands, a department sends any event to its program, and puts back or drops what the program
 gave up."""
 
 import uuid
 
 import pytest
+from click.testing import CliRunner
 
 from cli.demo import SECRET
 from contracts.envelope import Envelope
 from contracts.filters import TYPES
-from departments import Api, ClientCredentials, Subscriber
+from departments import Api, ClientCredentials, Subscriber, dead, triggering
 from onehall.local.state import ROOT
 from tests.installed.environments import Environment
 from tests.processes import wait_until
+from tests.variants import long
+
+COMMANDS = {"onehall-dead": dead.main, "onehall-trigger": triggering.main}
 
 
 @pytest.fixture(scope="module")
@@ -45,9 +49,9 @@ def subscription(api):
     api.end_subscription(name)
 
 
-@pytest.fixture
-def run(environment, credentials, broker, subscription):
-    """A function that runs one of the installed commands and returns what it prints."""
+@pytest.fixture(params=["in this process", long("installed")])
+def run(request, credentials, broker, subscription):
+    """A function that runs one of the commands and returns what it prints."""
     surroundings = {
         "ONEHALL_ISSUER": credentials.issuer,
         "ONEHALL_CLIENT_ID": credentials.client_id,
@@ -55,9 +59,17 @@ def run(environment, credentials, broker, subscription):
         "ONEHALL_AMQP_URI": broker,
     }
 
-    def run_command(*command, status=0, name=subscription, told=False):
-        done = environment.run(*command, "--subscription", name, **surroundings)
-        assert done.returncode == status, done.stderr
+    def run_command(command, *arguments, status=0, name=subscription, told=False):
+        arguments = (*arguments, "--subscription", name)
+        if request.param == "installed":
+            done = request.getfixturevalue("environment").run(command, *arguments, **surroundings)
+            assert done.returncode == status, done.stderr
+        else:
+            done = CliRunner().invoke(COMMANDS[command], arguments, env=surroundings, catch_exceptions=False)
+            assert done.exit_code == status, done.output
+            if status:
+                # click's runner prints the text of `sys.exit` to stdout. The installed variant checks the stream
+                return done.output
         return done.stderr if told or status else done.stdout
 
     return run_command
@@ -87,7 +99,7 @@ def hear(credentials, broker, subscription):
 
 
 @pytest.mark.slow
-def test_events_that_a_program_gave_up_come_back_or_are_dropped(api, run, hear, subscription):
+def test_events_that_a_program_gave_up_come_back_or_are_dropped(run, hear, subscription):
     for kind in ("case.submitted", "case.accepted", "case.approved"):
         run("onehall-trigger", kind)
     given_up = hear(3, fails=True)
@@ -95,10 +107,6 @@ def test_events_that_a_program_gave_up_come_back_or_are_dropped(api, run, hear, 
     assert [(id_, kind, case) for id_, kind, case, *_ in listed] == [(e.id, e.type, e.subject) for e in given_up]
     whole = run("onehall-dead", "list", "--json").splitlines()
     assert [Envelope.from_json(line) for line in whole] == given_up
-
-    seen = wait_until("the platform has seen them", lambda: dead_of(api, subscription))
-    assert seen["dead"] == 3
-    assert seen["dead_since"] > seen["created_at"]
 
     assert run("onehall-dead", "drop", given_up[0].id) == "1 dropped\n"
     assert "only 0 of these" in run("onehall-dead", "retry", given_up[0].id, status=1)
@@ -110,9 +118,14 @@ def test_events_that_a_program_gave_up_come_back_or_are_dropped(api, run, hear, 
     assert "no subscription 'other'" in run("onehall-dead", "retry", "--all", status=1, name="other")
 
 
-def dead_of(api, name):
-    seen = api.get_subscription(name)
-    return seen if seen["dead"] == 3 else None
+@pytest.mark.long
+def test_the_api_counts_the_dead_events_of_a_subscription(api, hear, subscription):
+    for kind in ("case.submitted", "case.accepted", "case.approved"):
+        api.trigger_event(subscription, {"type": kind})
+    hear(3, fails=True)
+    wait_until("the relay has counted them", lambda: api.get_subscription(subscription)["dead"] == 3)
+    seen = api.get_subscription(subscription)
+    assert seen["dead_since"] > seen["created_at"]
 
 
 @pytest.mark.slow

@@ -1,27 +1,31 @@
 """Declaring instead of proving, with the pages alone: the applicant declares, the officer checks it afterwards."""
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from cli.demo import ITEM
+from tests.accessibility import require_for_everybody
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
     press,
-    require_for_everybody,
     say,
     sign_in_unseen,
     visiting,
 )
+from tests.new_citizens import CITIZENS, replace_citizens
+from tests.variants import also_in_full
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
 
-def test_a_document_is_declared_and_checked_after_the_decision(browser, base, people):  # noqa: F811
-    """The applicant is the second citizen, because nobody can declare anything again after an untrue declaration."""
+@also_in_full
+def test_a_document_is_declared_and_checked_after_the_decision(browser, base, platform, people):  # noqa: F811
+    # nobody can declare anything again after an untrue declaration, so each variant needs a new citizen
+    people.forget(*CITIZENS)
+    replace_citizens(platform.environment)
     client = people.sign_in("citizen2")
     drafts = [
         client.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status().json()["id"]
@@ -29,7 +33,6 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pe
     ]
     with visiting(browser, base, scripts=False) as citizen, visiting(browser, base) as officer:
         for page, username in ((citizen, "citizen2"), (officer, "supervisor")):
-            page.add_init_script(AXE_SCRIPT)
             sign_in_unseen(page, username)
 
         citizen.goto(f"/drafts/{drafts[0]}/check")
@@ -45,7 +48,7 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pe
         press(citizen, "document.bring-later")
         expect(citizen.locator("#declared")).to_have_count(0)
         press(citizen, "declaration.send")
-        assert say("rule.declaration.nothing") in citizen.get_by_role("alert").inner_text()
+        expect(citizen.get_by_role("alert")).to_contain_text(say("rule.declaration.nothing"))
         citizen.locator('[name="_declare"]').check()
         press(citizen, "declaration.send")
         expect(citizen.locator("#declared h3")).to_have_count(1)
@@ -66,4 +69,4 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pe
 
         citizen.goto(f"/cases/{number}")
         expect(citizen.locator(".oh-timeline__event").first).to_have_text(say("happened.case.result-revoked"))
-        assert "Nobody lives there" in citizen.locator(".oh-timeline").last.inner_text()
+        expect(citizen.locator(".oh-timeline").last).to_contain_text("Nobody lives there", use_inner_text=True)

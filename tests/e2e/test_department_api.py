@@ -25,7 +25,6 @@ def program(issuer: str) -> Api:
 def api_of(people: People, issuer: str) -> Callable[[str], Api]:
     """A function that returns the client of the API for a person. The person has signed in to a department's program,
     which does not renew the token."""
-    people.renew()
     return lambda username: Api(PersonToken(issuer, people.sign_in(username).token["access_token"]))
 
 

@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.e2e.test_pages import base, browser, follow, open_signed_in, say, sign_in, visiting  # noqa: F401 - fixtures
-from tests.e2e.test_uploads import SLOW, draft  # noqa: F401 - fixture
+from tests.e2e.test_pages import base, browser, follow, open_signed_in, say, visiting  # noqa: F401 - fixtures
+from tests.e2e.test_uploads import draft  # noqa: F401 - fixture
 from tests.processes import wait_until
 
 PAUSE, AGAIN, LONGEST_HOLD = 1_200, 10_000, 3_000
@@ -23,7 +23,7 @@ def saved(people, draft: str) -> dict[str, object]:  # noqa: F811
 
 
 def expect_said(page: Page, key: str) -> None:
-    expect(page.locator("#draft-status")).to_contain_text(say(key).partition("{")[0].strip(), timeout=SLOW)
+    expect(page.locator("#draft-status")).to_contain_text(say(key).partition("{")[0].strip())
 
 
 def fill_in_elsewhere(people, draft: str, **changes: str) -> None:  # noqa: F811
@@ -53,8 +53,7 @@ class Saves:
         self._page.locator("#draft-status").evaluate("status => { status.textContent = ''; }")
         with self._page.expect_request(lambda request: request.method == "POST"):
             self._page.clock.run_for(milliseconds)
-        while len(self._held) == known:
-            self._page.evaluate("0")
+        wait_until("the request is held", lambda: self._page.evaluate("1") and len(self._held) > known)
         return self._held[-1]
 
     def none_after(self, milliseconds: int) -> bool:
@@ -65,19 +64,10 @@ class Saves:
 
 
 @contextmanager
-def on_the_page(browser, base, draft):  # noqa: F811
-    with visiting(browser, base) as page:
-        open_signed_in(page, f"{draft}/questions/all")
-        page.locator("#full_name").wait_for(timeout=SLOW)
-        page.set_default_timeout(SLOW)
-        yield page
-
-
-@contextmanager
 def typing(browser, base, draft):  # noqa: F811
-    with on_the_page(browser, base, draft) as page:
+    with visiting(browser, base) as page:
         page.clock.install()
-        page.reload()
+        open_signed_in(page, f"{draft}/questions/all")
         page.clock.pause_at(datetime.now(UTC) + timedelta(minutes=1))
         yield page, Saves(page, draft)
 
@@ -93,14 +83,15 @@ def test_what_is_typed_while_a_save_is_under_way_is_saved_by_itself(browser, bas
         expect_said(page, "draft.saved-at")
         fill_in_elsewhere(people, draft, current_address="建安北路8号")
         saves.after(PAUSE).continue_()
-        expect(page.locator("#current_address")).to_have_value("建安北路8号", timeout=SLOW)
+        expect(page.locator("#current_address")).to_have_value("建安北路8号")
         typed = {"full_name": "张晓兰", "telephone": "13800000001", "current_address": "建安北路8号"}
         assert saved(people, draft) == typed
 
 
 @pytest.mark.slow
 def test_what_was_just_typed_is_there_when_a_link_was_pressed(browser, base, draft):  # noqa: F811
-    with on_the_page(browser, base, draft) as page:
+    with visiting(browser, base) as page:
+        open_signed_in(page, f"{draft}/questions/all")
         page.locator("#full_name").fill("张晓兰")
         follow(page.get_by_role("link", name=say("cases.title")))
         page.goto(f"{draft}/questions/all")
@@ -122,7 +113,7 @@ def test_a_draft_that_is_gone_meanwhile_says_where_to_look(browser, base, draft,
     with typing(browser, base, draft) as (page, saves):
         page.locator("#full_name").fill("张晓兰")
         saves.after(PAUSE).continue_()
-        expect(page.locator('[name="base"]')).not_to_have_value("0", timeout=SLOW)
+        expect(page.locator('[name="base"]')).not_to_have_value("0")
         people.sign_in("citizen").delete(f"/api/v1{draft}").raise_for_status()
         page.locator("#telephone").fill("13800000001")
         saves.after(PAUSE).continue_()

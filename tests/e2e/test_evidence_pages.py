@@ -1,34 +1,31 @@
 """Evidence on the pages alone: consent, the source's answer, preview and use, the decision, and who looked at it."""
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
 from services.identity.demo import PARTICULARS
+from tests.accessibility import require_for_everybody
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
-    require_for_everybody,
     say,
     sign_in_unseen,
     visiting,
 )
 from tests.processes import wait_until
+from tests.variants import also_in_full, languages
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
 ADDRESS = "思源大道 1 号"
 
 
-def enter(page: Page, username: str) -> None:
-    page.add_init_script(AXE_SCRIPT)
-    sign_in_unseen(page, username)
-
-
+@also_in_full
 def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
     form = people.example("sole-trader") | {"id_number": PARTICULARS["citizen"].id_number}
     number = people.file("citizen", "sole-trader", form=form).json()["number"]
@@ -38,7 +35,7 @@ def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
         visiting(browser, base) as handler,
     ):
         for page, username in ((citizen, "citizen"), (source, "officer"), (handler, "officer2")):
-            enter(page, username)
+            sign_in_unseen(page, username)
 
         citizen.goto(f"/cases/{number}")
         press(citizen, "evidence.consent")
@@ -58,11 +55,11 @@ def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
         handler.goto(f"/cases/{number}")
         assert ADDRESS not in handler.content()
         citizen.goto(f"/cases/{number}")
-        assert ADDRESS in citizen.locator("#evidence").inner_text()
+        expect(citizen.locator("#evidence")).to_contain_text(ADDRESS, use_inner_text=True)
         press(citizen, "evidence.use")
         expect(citizen.locator("#evidence .govuk-tag")).to_have_text(say("evidence-status.used"))
         handler.goto(f"/cases/{number}")
-        assert ADDRESS in handler.locator("#evidence").inner_text()
+        expect(handler.locator("#evidence")).to_contain_text(ADDRESS, use_inner_text=True)
         require_for_everybody(handler, "en")
 
         def looks() -> int:
@@ -71,17 +68,16 @@ def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
 
         wait_until("both who looked are in the log", lambda: looks() > 1)
         citizen.goto("/account/evidence")
-        assert citizen.locator("li", has_text=number).get_by_text(say("evidence-status.used")).count()
+        expect(citizen.locator("li", has_text=number).get_by_text(say("evidence-status.used"))).not_to_have_count(0)
 
 
-def test_a_consent_that_cannot_be_used_says_why_and_what_to_do(browser, base, people):  # noqa: F811
+@languages
+def test_a_consent_that_cannot_be_used_says_why_and_what_to_do(browser, base, people, language):  # noqa: F811
     number = people.file(item="sole-trader", consents=["residence-permit"]).json()["number"]
-    for language, catalogue in CATALOGUES.items():
-        with visiting(browser, base, language) as citizen:
-            enter(citizen, "citizen")
-            citizen.goto(f"/cases/{number}")
-            told = citizen.locator("#evidence-residence-permit")
-            expect(told).to_contain_text(catalogue("unused-consent.not-own"))
-            require_for_everybody(citizen, language)
-            told.get_by_role("link").first.click()
-            expect(citizen.locator("#file-residence-permit")).to_be_in_viewport()
+    with visiting(browser, base, language) as citizen:
+        open_signed_in(citizen, f"/cases/{number}")
+        told = citizen.locator("#evidence-residence-permit")
+        expect(told).to_contain_text(CATALOGUES[language]("unused-consent.not-own"))
+        require_for_everybody(citizen, language)
+        told.get_by_role("link").first.click()
+        expect(citizen.locator("#file-residence-permit")).to_be_in_viewport()

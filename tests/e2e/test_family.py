@@ -3,30 +3,31 @@
 import json
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES, LANGUAGES
 from services.identity.demo import PARTICULARS
+from tests.accessibility import PHONE, require_for_everybody
 from tests.counted_ways import Cost, CountedWay
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    PHONE,
     base,
     browser,
     follow,
     needs_chromium,
-    open_signed_in,
-    require_for_everybody,
     sign_in_unseen,
     visiting,
 )
 from tests.processes import wait_until
+from tests.variants import long
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
-CHILD, PARENTS = "citizen", ("officer5", "officer4", "officer3")
+CHILD, PARENTS = "citizen", ("officer5", "officer4", "officer3", "clerk2")
 """The user names of the child and of the parents. Staff can be parents, because they are citizens in their own matters.
 Each test has another parent, since a phone number gets only few messages."""
+
+POLL_MILLISECONDS = 4_000
+"""How often the child's page asks for the parent's answer."""
 
 
 def messages_to(platform, phone):
@@ -42,7 +43,7 @@ def together(*ways: CountedWay) -> Cost:
 
 
 @pytest.mark.parametrize(
-    ("item", "who", "scripts"), [("elderly-card", PARENTS[0], True), ("residence-permit", PARENTS[1], False)]
+    ("item", "who", "scripts"), [("elderly-card", PARENTS[0], True), long("residence-permit", PARENTS[1], False)]
 )
 def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):  # noqa: F811
     phone = str(PARTICULARS[who].phone)
@@ -51,6 +52,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
             page.set_viewport_size(PHONE)
             sign_in_unseen(page, username)
         before = len(messages_to(platform, phone))
+        child.clock.install()
         child.goto("/")
         asking = CountedWay(child)
         asking.follow(child.locator("main a[href='/account/mandates/ask']"))
@@ -62,7 +64,9 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         parent.goto("/agree")
         answering = CountedWay(parent)
         answering.follow(parent.locator("form[action^='/agree/']:not([action$=decline]) button").first)
-        if not scripts:
+        if scripts:
+            child.clock.run_for(POLL_MILLISECONDS)
+        else:
             asking.follow(child.get_by_role("link", name=CATALOGUES["en"]("family.look-again")))
         beginning = child.locator("[data-status=agreed] form[action$='/act'] button")
         expect(beginning).to_be_visible()
@@ -70,41 +74,42 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         assert together(asking, answering) == ((5, 4, 1) if scripts else (6, 5, 1))
         follow(beginning)
         expect(child.locator(".oh-acting")).to_be_visible()
-        assert child.url == f"{base}/items/{item}"
+        expect(child).to_have_url(f"{base}/items/{item}")
         # one click ends the permission
         follow(parent.locator("form[action$='/end'] button").first)
         expect(parent.get_by_role("status").first).to_contain_text(CATALOGUES["en"]("mandate-told.ended"))
 
 
-def test_its_pages_are_for_everybody(browser, base):  # noqa: F811
+@pytest.mark.parametrize(
+    ("who", "tags"), [pytest.param(PARENTS[2], ["zh-Hans"], id="zh-Hans"), long(PARENTS[3], list(LANGUAGES), id="all")]
+)
+def test_its_pages_are_for_everybody(browser, base, who, tags):  # noqa: F811
     """The child asks for permission to act in all matters. Both the child and the parent then see a request that waits
     until a clerk has checked their documents."""
     with visiting(browser, base) as child, visiting(browser, base) as parent:
-        for page, username in ((child, CHILD), (parent, PARENTS[2])):
-            page.add_init_script(AXE_SCRIPT)
-            open_signed_in(page, "/login/start?next=/account/", username)
-        child.goto("/account/mandates/ask")
-        in_each_language(child)
+        for page, username in ((child, CHILD), (parent, who)):
+            sign_in_unseen(page, username)
+        child.clock.install()
+        in_each_language(child, tags, "/account/mandates/ask")
         child.locator("#phone").fill("1")
         follow(child.locator("main form button").first)
-        require_for_everybody(child, "en")
-        child.locator("#phone").fill(str(PARTICULARS[PARENTS[2]].phone))
+        require_for_everybody(child, tags[-1])
+        child.locator("#phone").fill(str(PARTICULARS[who].phone))
         child.locator("#item").select_option("all")
         follow(child.locator("main form button").first)
-        in_each_language(child)
-        parent.goto("/agree")
-        in_each_language(parent)
+        in_each_language(child, tags)
+        in_each_language(parent, tags, "/agree")
         follow(parent.locator("form[action^='/agree/']:not([action$=decline]) button").first)
-        in_each_language(parent)
+        in_each_language(parent, tags)
+        child.clock.run_for(POLL_MILLISECONDS)
         expect(child.locator("[data-status=counter]")).to_be_visible()
-        in_each_language(child)
-        child.goto("/")
-        in_each_language(child)
+        in_each_language(child, tags)
+        in_each_language(child, tags, "/")
 
 
-def in_each_language(page):
-    address = page.url.partition("?")[0]
-    # English is last, because the test goes on in it
-    for language in sorted(LANGUAGES, key=lambda each: each == "en"):
+def in_each_language(page, tags, address=None):
+    """Check the page at this address, or else the present one. The last language stays."""
+    address = address or page.url.partition("?")[0]
+    for language in tags:
         page.goto(f"{address}?lang={language}")
         require_for_everybody(page, language)

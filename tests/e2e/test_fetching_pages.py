@@ -2,11 +2,11 @@
 
 import httpx2
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.languages import CATALOGUES
 from onehall.local.evidence_registers import BIRTHS
+from tests.accessibility import require_for_everybody
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
@@ -14,9 +14,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     needs_chromium,
     open_signed_in,
     press,
-    require_for_everybody,
     visiting,
 )
+from tests.variants import languages
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -27,7 +27,7 @@ ANSWERED = ("child_name", "child_sex", "child_birth_date", "mother_name", "fathe
 ONLY_THEY_KNOW = ("register_with", "household_address", "telephone", "with_card", "card_delivery")
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_a_birth_is_reported_without_typing_what_the_register_says(browser, base, people, language):  # noqa: F811
     say = CATALOGUES[language]
     father = people.sign_in("citizen")
@@ -35,20 +35,18 @@ def test_a_birth_is_reported_without_typing_what_the_register_says(browser, base
     at = f"/drafts/{draft}/registers"
     # axe is a script, so it checks the page in a second browser
     with visiting(browser, base, language, scripts=False) as page, visiting(browser, base, language) as looking:
-        looking.add_init_script(AXE_SCRIPT)
         for each in (page, looking):
             open_signed_in(each, f"/login/start?next={at}")
         require_for_everybody(looking, language)
         press(page, "fetching.consent")
-        assert page.get_by_role("alert").get_by_role("link").count() == len(KEYS), (
-            "the register finds the birth by these two answers"
-        )
+        # the register finds the birth by these two answers
+        expect(page.get_by_role("alert").get_by_role("link")).to_have_count(len(KEYS))
         for name, value in KEYS.items():
             page.locator(f"#{name}").fill(value)
         press(page, "fetching.consent")
         # the page loads itself again until the answer is there
-        expect(page.get_by_role("button", name=say("fetching.use"))).to_be_visible(timeout=30_000)
-        assert BIRTH["child_name"] in page.locator("main").inner_text()
+        expect(page.get_by_role("button", name=say("fetching.use"))).to_be_visible()
+        expect(page.locator("main")).to_contain_text(BIRTH["child_name"], use_inner_text=True)
         looking.goto(f"{at}?document=birth-certificate")
         require_for_everybody(looking, language)
         press(page, "fetching.use")

@@ -14,10 +14,10 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from cli.demo import ITEM
 from gateway.languages import CATALOGUES
 from services.identity.demo import PARTICULARS
+from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     MOST_PAGES,
-    PHONE,
     QUICK,
     answer,
     base,
@@ -31,8 +31,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     sign_in_unseen,
     speak,
     visiting,
-    ways,
 )
+from tests.processes import SLOW
+from tests.variants import long, ways, without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -57,6 +58,7 @@ def on_a_phone(browser: Browser, base: str, language: str, *, scripts: bool = Tr
         java_script_enabled=scripts,
         user_agent=QUICK,
     )
+    context.set_default_timeout(SLOW * 1000)
     speak(context, base, language)
     yield context.new_page()
     context.close()
@@ -89,6 +91,7 @@ def known_citizen(people) -> str:
 
 
 @ways
+@pytest.mark.no_retry
 def test_known_answers_are_not_typed_and_a_double_click_files_once(
     browser,  # noqa: F811
     base,  # noqa: F811
@@ -110,12 +113,13 @@ def test_known_answers_are_not_typed_and_a_double_click_files_once(
         expect(page).to_have_url(re.compile("/cases/[0-9]"))
         after = {case["number"] for case in mine.get("/api/v1/cases?limit=100").json()["items"]}
         assert len(after - before) == 1
-        assert page.locator(".oh-number").first.inner_text() in after - before
+        expect(page.locator(".oh-number").first).to_have_text((after - before).pop())
         assert mine.get(f"/api/v1/drafts/{draft}").status_code == 404
         page.go_back()
         expect(page).to_have_url(re.compile(f"/cases/{(after - before).pop()}$"))
 
 
+@pytest.mark.long
 def test_two_tabs_fill_in_one_draft(browser, base, people):  # noqa: F811
     with visiting(browser, base, scripts=False) as one:
         sign_in_unseen(one)
@@ -179,16 +183,11 @@ WRITTEN = {
 def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_fields(
     browser,  # noqa: F811
     base,  # noqa: F811
-    people,
     tmp_path,
     language,
     scripts,
 ):
     photo = photo_of(tmp_path, "photo")
-    mine = people.sign_in(NEW_HERE)
-    for begun in mine.get("/api/v1/drafts").json()["items"]:
-        # another test may have left a draft, and the page would show that first
-        mine.delete(f"/api/v1/drafts/{begun['id']}").raise_for_status()
     with on_a_phone(browser, base, language, scripts=scripts) as page:
         sign_in_unseen(page, NEW_HERE)
         page.goto("/")
@@ -208,7 +207,7 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
         for document in ("identity-card", "photo", "ground-proof"):
             way.attach(choose(page, document), photo)
             if scripts:
-                expect(page.locator(f"#document-{document} .govuk-tag--green")).to_be_visible(timeout=60_000)
+                expect(page.locator(f"#document-{document} .govuk-tag--green")).to_be_visible()
         way.follow(page.locator("#send button"))
         expect(page.get_by_role("status").first).to_contain_text(CATALOGUES[language]("case.submitted-banner"))
         pages, taps, fields = way.cost
@@ -220,7 +219,7 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
 @pytest.mark.parametrize(
     ("changed", "remark"),
     [
-        (Image.Image.copy, None),
+        long(Image.Image.copy, None),
         (lambda taken: taken.filter(ImageFilter.GaussianBlur(8)), "photo.blurred"),
         (lambda taken: taken.point(lambda shade: shade // 6), "photo.dark"),
         (lambda taken: taken.crop((0, 0, 1000, 1200)), "photo.cut-off"),
@@ -243,11 +242,11 @@ def test_a_photo_that_is_no_good_is_told_before_it_is_sent_and_may_be_kept(
         if remark:
             expect(box.get_by_role("status")).to_have_text(say(remark))
             box.get_by_role("button", name=say("photo.keep")).click()
-        expect(box.locator("a[download]")).to_have_text("card.jpg", timeout=60_000)
+        expect(box.locator("a[download]")).to_have_text("card.jpg")
         expect(box.locator(".oh-files img")).to_be_visible()
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@without_scripts
 def test_a_paper_of_the_last_time_is_handed_in_again_with_one_tap(browser, base, people, tmp_path, scripts):  # noqa: F811
     citizen, number = people.sign_in("citizen"), people.file().raise_for_status().json()["number"]
     paper = {"file": ("card.jpg", photo_of(tmp_path, "card").read_bytes(), "image/jpeg")}

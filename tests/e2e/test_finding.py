@@ -10,12 +10,13 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from gateway.languages import CATALOGUES
+from tests.accessibility import PHONE
 from tests.counted_ways import Cost, CountedWay
-from tests.e2e.test_pages import PHONE, base, browser, needs_chromium, sign_in_unseen, visiting  # noqa: F401
+from tests.e2e.test_pages import base, browser, needs_chromium, sign_in_unseen, visiting  # noqa: F401
+from tests.variants import long, with_scripts
 
 pytestmark = needs_chromium
 say = CATALOGUES["zh-Hans"]
-scripts = pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
 
 
 @contextmanager
@@ -30,14 +31,14 @@ def at_home(browser: Browser, base: str, *, scripts: bool) -> Iterator[tuple[Pag
         yield page, way
 
 
-@scripts
-@pytest.mark.parametrize(("typed", "service"), [("孩子医保", "newborn-insurance"), ("老人公交卡", "elderly-card")])
+@with_scripts
+@pytest.mark.parametrize(("typed", "service"), [("孩子医保", "newborn-insurance"), long("老人公交卡", "elderly-card")])
 def test_own_words_lead_to_the_right_service(browser, base, scripts, typed, service):  # noqa: F811
     with at_home(browser, base, scripts=scripts) as (page, way):
         way.type(page.locator("#q"), typed)
         way.follow(page.get_by_role("button", name=say("home.search-button"), exact=True))
         way.follow(page.locator(".oh-card__link").first)
-        assert page.url.endswith(f"/items/{service}")
+        expect(page).to_have_url(f"{base}/items/{service}")
         assert way.cost == Cost(pages=3, clicks=2, fields=1)
 
 
@@ -51,7 +52,7 @@ def test_who_does_it_stands_above_what_is_offered_here(browser, base):  # noqa: 
         expect(page.locator("[name=kind]:checked")).to_have_value("complaint")
 
 
-@scripts
+@with_scripts
 @pytest.mark.parametrize("text", ["居住证丢了怎么补？", "我家楼下的路灯坏了三天了"])
 def test_a_question_to_a_department_needs_no_department(browser, base, scripts, text):  # noqa: F811
     """The first question is about a service. The second one resembles no service, so the front office passes it on."""

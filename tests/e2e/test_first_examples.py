@@ -5,8 +5,10 @@ from __future__ import annotations
 import json
 import os
 import re
+import shlex
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -15,10 +17,12 @@ import pytest
 from onehall.local.health import accepts
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT
+from tests.command_line import run_command
 from tests.debian_servers import free_port
 from tests.people import department
 from tests.processes import SLOW, kill, wait_until
 from tests.unit.files import PDF
+from tests.variants import long
 
 ADDRESS = "HALL=http://127.0.0.1:8000"
 """How an example says where the platform is. The platform of the tests has another port."""
@@ -36,21 +40,50 @@ ANSWERS = {
 """What the last answer of each page's first example says."""
 
 
-@pytest.mark.parametrize("page", ANSWERS)
-def test_the_first_example_works_as_it_stands_there(platform: Platform, tmp_path: Path, page: str) -> None:
-    (tmp_path / "scan.pdf").write_bytes(PDF)
-    last = answers(run_first_example(platform, page, tmp_path))[-1]
-    assert ANSWERS[page].items() <= last.items(), last
+RunFirstExample = Callable[[str], str]
 
 
-@pytest.mark.parametrize("page", ["api", "finding-cases"])
-def test_the_first_example_lists_cases(platform: Platform, tmp_path: Path, page: str) -> None:
-    (listed,) = answers(run_first_example(platform, page, tmp_path))
+@pytest.fixture(params=["onehall in this process", long("verbatim")])
+def run_first_example(request: pytest.FixtureRequest, platform: Platform, tmp_path: Path) -> RunFirstExample:
+    """A function that runs the first example of a guide, and returns what it prints. Starting `onehall` takes longer
+    than the rest of an example, so CI runs that command in this process and passes its output to the shell."""
+
+    def output_of(command: re.Match[str]) -> str:
+        return shlex.quote(run_command(platform.environment, *shlex.split(command[1])).strip())
+
+    def run(page: str) -> str:
+        example = examples(page)[0]
+        if request.param != "verbatim":
+            example = re.sub(r"(?<==)\$\(onehall (demo [\w -]+)\)", output_of, example)
+        return run_example(platform, example, tmp_path)
+
+    return run
+
+
+def test_the_first_example_of_the_api_lists_cases(platform: Platform, tmp_path: Path) -> None:
+    """This one is always verbatim, so CI sees that `onehall` finds the local run from a shell."""
+    example = examples("api")[0]
+    assert "$(onehall demo " in example
+    (listed,) = answers(run_example(platform, example, tmp_path))
     assert {"items", "next"} <= listed.keys()
 
 
-def test_the_first_example_of_results_saves_a_pdf(platform: Platform, tmp_path: Path) -> None:
-    assert run_first_example(platform, "results", tmp_path) == ""
+@pytest.mark.parametrize("page", ANSWERS)
+def test_the_first_example_works_as_it_stands_there(
+    run_first_example: RunFirstExample, tmp_path: Path, page: str
+) -> None:
+    (tmp_path / "scan.pdf").write_bytes(PDF)
+    last = answers(run_first_example(page))[-1]
+    assert ANSWERS[page].items() <= last.items(), last
+
+
+def test_the_first_example_of_finding_cases_lists_them(run_first_example: RunFirstExample) -> None:
+    (listed,) = answers(run_first_example("finding-cases"))
+    assert {"items", "next"} <= listed.keys()
+
+
+def test_the_first_example_of_results_saves_a_pdf(run_first_example: RunFirstExample, tmp_path: Path) -> None:
+    assert run_first_example("results") == ""
     assert (tmp_path / "result.pdf").read_bytes().startswith(b"%PDF-")
 
 
@@ -69,10 +102,6 @@ def test_whoever_follows_the_guide_to_webhooks_receives_an_event(platform: Platf
         kill(program)
         with department(platform, "civil-affairs") as client:
             client.delete(f"/api/v1/subscriptions/{made['name']}").raise_for_status()
-
-
-def run_first_example(platform: Platform, page: str, folder: Path) -> str:
-    return run_example(platform, examples(page)[0], folder)
 
 
 def run_example(platform: Platform, example: str, folder: Path) -> str:

@@ -12,18 +12,19 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from gateway.pages.unsent import SEEN_AT
 from tests.e2e import test_pages
 from tests.e2e.test_counter import CARD, at_counter
+from tests.e2e.test_kiosk import person  # noqa: F401 - fixture
 from tests.e2e.test_officers_day import CREDIT_CODE, OFFICER, clear, file_case
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
-    sign_in_unseen,
-    ways,
+    open_signed_in,
     words_of,
 )
 from tests.kiosks import at_kiosk
 from tests.people import People
+from tests.variants import ways, with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -83,8 +84,7 @@ def at_two_cases(browser, base, people, language="en", *, scripts=True):  # noqa
     clear(people)
     numbers = [file_case(people) for _ in range(2)]
     with visiting(browser, base, language, scripts=scripts) as officer:
-        sign_in_unseen(officer, OFFICER)
-        officer.goto(f"/cases/{numbers[0]}")
+        open_signed_in(officer, f"/cases/{numbers[0]}", OFFICER)
         yield officer, numbers
 
 
@@ -93,7 +93,7 @@ def test_a_double_click_approves_one_case(browser, base, people, language, scrip
     with at_two_cases(browser, base, people, language, scripts=scripts) as (officer, numbers):
         officer.locator(GRANTED).fill(CREDIT_CODE)
         follow(officer.locator(APPROVING))
-        assert numbers[1] in officer.url
+        expect(officer).to_have_url(re.compile(numbers[1]))
         officer.locator("#note").fill("All is in order.")
         officer.locator(GRANTED).fill(CREDIT_CODE)
         press_at_once(officer.locator(APPROVING))
@@ -120,7 +120,7 @@ def test_enter_is_a_press_too(browser, base, people):  # noqa: F811
         assert approved(people, numbers) == [True, False]
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_a_double_click_at_the_counter_completes_the_papers_of_one_case(browser, base, people, scripts):  # noqa: F811
     numbers = [people.file_with_photo("citizen2") for _ in range(2)]
     for number in numbers:
@@ -138,10 +138,9 @@ def test_a_double_click_at_the_counter_completes_the_papers_of_one_case(browser,
     assert entries == ["case.corrected", "case.correction-requested"]
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
-def test_two_touches_at_a_kiosk_answer_one_question(browser, base, scripts):  # noqa: F811
-    # an application that was begun goes on where it stopped, so these two begin one in no other test
-    with at_kiosk(browser, base, "supervisor" if scripts else "officer2", scripts=scripts, name=None) as kiosk:
+@with_scripts
+def test_two_touches_at_a_kiosk_answer_one_question(browser, base, person, scripts):  # noqa: F811
+    with at_kiosk(browser, base, person.username, scripts=scripts, name=None) as kiosk:
         kiosk.goto("/kiosk/apply/elderly-card")
         kiosk.locator("#address").fill("四川省广安市广安区北街5号")
         kiosk.get_by_role("button", name=words_of(kiosk)("kiosk-filing.next")).click()

@@ -3,18 +3,16 @@
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.languages import CATALOGUES
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
-    sign_in,
     sign_in_unseen,
-    speak,
     visiting,
-    ways,
 )
+from tests.variants import long, ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -40,19 +38,19 @@ def test_a_correction_is_one_click_away(browser, base, asked, language, scripts)
         row = page.locator(".oh-waiting .oh-row").filter(has=page.locator(f'a[href="/cases/{asked}/correct"]'))
         expect(row.locator("time")).to_be_visible()
         follow(row.get_by_role("link", name=say("waiting-button.correct")))
-        assert page.url == f"{base}/cases/{asked}/correct"
+        expect(page).to_have_url(f"{base}/cases/{asked}/correct")
         expect(page.get_by_role("button", name=say("correct.submit"))).to_be_visible()
 
 
-def test_the_first_pages_fit_the_smallest_phone(browser, base, asked):  # noqa: F811
-    with visiting(browser, base) as page:
+# English texts are the longest
+@pytest.mark.parametrize("language", ["en", long("zh-Hans"), long("zh-Hant")])
+def test_the_first_pages_fit_the_smallest_phone(browser, base, asked, language):  # noqa: F811
+    with visiting(browser, base, language) as page:
         sign_in_unseen(page)
         page.set_viewport_size(SMALL)
-        for language in LANGUAGES:
-            speak(page.context, base, language)
-            for address in ("/", "/cases", "/?theme=child", "/help", "/account/offers"):
-                page.goto(address)
-                assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], (language, address)
+        for address in ("/", "/cases", "/?theme=child", "/help", "/account/offers"):
+            page.goto(address)
+            assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], address
 
 
 def test_larger_text_goes_with_the_person_and_fits_the_smallest_phone(browser, base, asked):  # noqa: F811
@@ -67,8 +65,7 @@ def test_larger_text_goes_with_the_person_and_fits_the_smallest_phone(browser, b
             page.goto(address)
             assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], address
     with visiting(browser, base) as elsewhere:
-        elsewhere.goto("/login/start")
-        sign_in(elsewhere)
+        sign_in_unseen(elsewhere)
         elsewhere.goto("/")
         expect(elsewhere.locator("html.oh-large")).to_have_count(1)
         follow(elsewhere.get_by_role("link", name=say("site.usual-text")))

@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
 from services.identity.demo import PARTICULARS
+from tests.accessibility import PHONE
 from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    PHONE,
     base,
     begin,
     browser,

@@ -5,10 +5,9 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import LANGUAGES
+from tests.accessibility import PHONE
 from tests.e2e.test_filing import photo_of
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    PHONE,
     base,
     begin,
     browser,
@@ -16,9 +15,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     press,
     say,
     sign_in_unseen,
-    speak,
     visiting,
 )
+from tests.variants import long, with_and_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -44,18 +43,18 @@ TOO_LOW = """least => {
 }"""
 
 
-def test_everything_on_a_phone_is_as_high_as_a_finger(browser, base, people):  # noqa: F811
+# Chinese texts are the shortest, and so least likely to wrap
+@pytest.mark.parametrize("language", ["zh-Hans", long("zh-Hant"), long("en")])
+def test_everything_on_a_phone_is_as_high_as_a_finger(browser, base, people, language):  # noqa: F811
     number = people.file().json()["number"]
     low = set()
-    with visiting(browser, base) as page:
+    with visiting(browser, base, language) as page:
         page.set_viewport_size(PHONE)
 
         def look(*addresses: str) -> None:
-            for language in LANGUAGES:
-                speak(page.context, base, language)
-                for address in addresses:
-                    page.goto(address)
-                    low.update(page.evaluate(TOO_LOW, FINGER))
+            for address in addresses:
+                page.goto(address)
+                low.update(page.evaluate(TOO_LOW, FINGER))
 
         look(*FOR_EVERYBODY)
         sign_in_unseen(page)
@@ -64,7 +63,7 @@ def test_everything_on_a_phone_is_as_high_as_a_finger(browser, base, people):  #
     assert "\n".join(sorted(low)) == ""
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_and_without_scripts
 def test_after_an_error_the_reader_is_at_the_list_of_errors(browser, base, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
         page.goto("/register")

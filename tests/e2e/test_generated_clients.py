@@ -22,19 +22,19 @@ from gateway.styles.node import node
 from tests.case_systems import api_of, give, register_system, token_of
 from tests.node import MODULES
 from tests.people import People
+from tests.processes import SLOW
 from tests.unit.files import PDF
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).parents[2]
 GUIDE = ROOT / "docs" / "departments.md"
-SECONDS = 240
 
 
 def run(folder: Path, *command: str, **more: str) -> str:
     """Run a command and return its output. The test fails if the command fails or prints a warning."""
     done = subprocess.run(
-        command, cwd=folder, env=os.environ | more, capture_output=True, text=True, timeout=SECONDS, check=False
+        command, cwd=folder, env=os.environ | more, capture_output=True, text=True, timeout=2 * SLOW, check=False
     )
     said = done.stdout + done.stderr
     assert done.returncode == 0, said
@@ -56,8 +56,6 @@ def generate(folder: Path, issuer: str, generator: str) -> None:
 def given(people: People, issuer: str) -> dict[str, str]:
     """Data for the programs that use a generated client: the platform's address, access tokens, a name, and a file to
     hand in."""
-    # the programs cannot renew the citizen's token, and it takes a while until they run
-    people.renew()
     asked = {"auth": ("dept-civil-affairs", SECRET), "data": {"grant_type": "client_credentials"}}
     department = httpx2.post(f"{issuer}/oauth/token", **asked).raise_for_status().json()["access_token"]
     return {
@@ -115,8 +113,6 @@ def test_a_client_in_python(run_program: Callable[..., str], given: Mapping[str,
 def test_a_departments_system_plays_a_case_with_a_correction(
     run_program: Callable[..., str], people: People, issuer: str, onehall: Callable[..., str]
 ) -> None:
-    # the program cannot renew the citizen's token
-    people.renew()
     system = register_system(onehall, f"system-{uuid.uuid4().hex[:12]}")
     with api_of(issuer, system) as api:
         api.get("/api/v1/cases").raise_for_status()

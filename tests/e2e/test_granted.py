@@ -8,17 +8,17 @@ import pytest
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
+from tests.accessibility import require_for_everybody
 from tests.e2e.test_officers_day import scan
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
     needs_chromium,
-    require_for_everybody,
-    sign_in_unseen,
+    open_signed_in,
     visiting,
-    ways,
 )
+from tests.variants import ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -34,8 +34,7 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
         sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan())}}
         citizen.post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
     with visiting(browser, base, language, scripts=scripts) as officer:
-        sign_in_unseen(officer, OFFICER)
-        officer.goto(f"/cases/{number}")
+        open_signed_in(officer, f"/cases/{number}", OFFICER)
         amount, approve = officer.locator("[name='granted.amount']"), "button[name=next][value=accept_and_approve]"
         amount.fill("about 6,000")
         officer.locator("#note").fill("Paid on Friday")
@@ -56,6 +55,5 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
     assert "5871.30" in text
     assert details["granted"]["notice_number"] in text
     with visiting(browser, base, language, scripts=scripts) as holder:
-        sign_in_unseen(holder, "citizen")
-        holder.goto(f"/certificates/{details['number']}")
+        open_signed_in(holder, f"/certificates/{details['number']}")
         expect(holder.locator("#shown")).to_contain_text("5871.30")

@@ -35,4 +35,4 @@ def test_identity_tells_the_rights_at_the_broker(platform: Platform) -> None:
     def is_told() -> bool:
         return '"broker-rights-well"' in call_command(platform.environment, "doctor", "--hardening", "--json")[1]
 
-    wait_until("identity has read the rights", is_told, 180)
+    wait_until("identity has read the rights", is_told)

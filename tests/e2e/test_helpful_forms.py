@@ -7,8 +7,8 @@ import secrets
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.accessibility import PHONE
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    PHONE,
     answer,
     base,
     begin,
@@ -20,11 +20,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     open_signed_in,
     press,
     visiting,
-    ways,
     words_of,
 )
 from tests.e2e.test_registering import begin as begin_registration
 from tests.e2e.test_registering import give_codes, new_number
+from tests.variants import ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 

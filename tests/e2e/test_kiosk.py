@@ -9,18 +9,16 @@ import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from functools import partial
 from typing import Any
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT, AxeResults
-from playwright.sync_api import Browser, Locator, Page, Route, expect
+from playwright.sync_api import Browser, Locator, Page, Route, ViewportSize, expect
 
 from chassis.database import Database
 from cli.demo import PASSWORD
 from contracts.actors import Actor
-from gateway.languages import LANGUAGES
 from services.identity import registering
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as identifiers
@@ -29,7 +27,6 @@ from services.identity.keys import Keys
 from services.identity.transaction import Call, Configuration
 from tests.counted_ways import CountedWay
 from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    CHECK,
     QUICK,
     base,
     browser,
@@ -40,14 +37,13 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     speak,
 )
 from tests.id_numbers import new_id_number
-from tests.processes import wait_until
+from tests.kiosks import UPRIGHT, WIDE, require_accessible
+from tests.processes import SLOW, wait_until
+from tests.variants import languages, long, with_and_without_scripts, with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
 NO_CONTENT = 204
-UPRIGHT, WIDE = {"width": 1080, "height": 1920}, {"width": 1920, "height": 1080}
-screens = pytest.mark.parametrize("screen", [UPRIGHT, WIDE], ids=["upright", "wide"])
-ways = pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without scripts"])
 
 MEASURED = """() => {
     const seen = (each) => each.getClientRects().length && getComputedStyle(each).visibility === "visible"
@@ -75,12 +71,14 @@ class Person:
 
 @pytest.fixture
 def person(platform: Any) -> Iterator[Person]:
-    """A new person who has never used a kiosk. Their phone number and ID number are confirmed."""
+    """A new person who has never used a kiosk, and is old enough for every service. Their phone number and ID number
+    are confirmed."""
     database = Database(platform.environment["ONEHALL_IDENTITY_DATABASE_URL"])
     keys = Keys(platform.environment["ONEHALL_COOKIE_KEY"])
     here = Configuration("local", platform.environment["ONEHALL_BASE_URL"])
     call = Call(Actor("", ""), datetime.now(UTC), here, lambda: keys, database, lambda do, *given: do(*given))
-    new = Person(f"kiosk-{secrets.token_hex(6)}", f"+86137{secrets.randbelow(10**8):08}", new_id_number())
+    id_number = new_id_number(date(1891, 1, 1) + timedelta(days=secrets.randbelow(365)))
+    new = Person(f"kiosk-{secrets.token_hex(6)}", f"+86137{secrets.randbelow(10**8):08}", id_number)
     account = registering.register_account(call, Account("", new.username, "陈晓明"), Particulars(), PASSWORD)
     with call.transaction() as tx:
         own = Particulars(id_number=new.id_number, phone=new.phone)
@@ -93,7 +91,7 @@ def person(platform: Any) -> Iterator[Person]:
 def standing(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
-    screen: dict[str, int],
+    screen: ViewportSize,
     language: str = "en",
     *,
     scripts: bool = True,
@@ -101,7 +99,7 @@ def standing(
     """Open a browser that has the size of a kiosk's screen, and yield a page."""
     how: dict[str, Any] = {"viewport": screen, "locale": language, "java_script_enabled": scripts, "has_touch": True}
     context = browser.new_context(base_url=base, user_agent=QUICK, **how)
-    context.set_default_timeout(15_000)
+    context.set_default_timeout(SLOW * 1000)
     speak(context, base, language)
     yield context.new_page()
     context.close()
@@ -136,20 +134,20 @@ def tap(page: Page, text: str) -> None:
         key(page, character).tap()
 
 
-@screens
-@ways
+@pytest.mark.parametrize("screen", [pytest.param(UPRIGHT, id="upright"), long(WIDE, id="wide")])
+@with_scripts
 def test_a_phone_number_its_code_and_the_end_of_the_id_number_let_in(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
     platform: Any,
     person: Person,
-    screen: dict[str, int],
+    screen: ViewportSize,
     scripts: bool,
 ) -> None:
     with standing(browser, base, screen, scripts=scripts) as page:
         page.goto("/kiosk/")
         follow(page.get_by_role("link", name=say("kiosk-choice.cases")))
-        assert "/kiosk/sign-in" in page.url
+        expect(page).to_have_url(re.compile("/kiosk/sign-in"))
         way = CountedWay(page)
         fill(way, page, "phone", person.phone.removeprefix("+86"), scripts=scripts)
         way.follow(page.get_by_role("button", name=say("kiosk.send-code")))
@@ -192,7 +190,7 @@ def test_idle_time_counts_from_the_last_touch_and_what_was_typed_stays(
         page.wait_for_url("**/kiosk/")
 
 
-@ways
+@with_and_without_scripts
 def test_the_header_ends_a_page_where_no_script_counts(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
@@ -218,8 +216,7 @@ def test_the_header_ends_a_page_where_no_script_counts(
             page.wait_for_url("**/kiosk/")
 
 
-@screens
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_every_page_is_large_and_for_everybody(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
@@ -227,33 +224,29 @@ def test_every_page_is_large_and_for_everybody(
     person: Person,
     people: Any,
     language: str,
-    screen: dict[str, int],
 ) -> None:
-    with standing(browser, base, screen, language) as page:
-        page.add_init_script(AXE_SCRIPT)
+    with standing(browser, base, UPRIGHT, language) as page:
         # the gateway asks whether somebody is still there only if no script has said by a cookie that it counts
         page.add_init_script("Object.defineProperty(document, 'cookie', { get: () => '', set: () => {} })")
         for address in ("/kiosk/", "/kiosk/progress", "/kiosk/nothing", "/kiosk/sign-in?next=/kiosk/cases"):
             page.goto(address)
-            require_large(page, language, screen)
+            require_large(page, language)
         tap(page, person.phone.removeprefix("+86"))
         press(page, "kiosk.send-code")
-        require_large(page, language, screen)
+        require_large(page, language)
         tap(page, code_for(platform, person.phone))
         # file only now. After the message about a filing, the provider sends no code to this phone for half a minute
         number = people.file(person.username).json()["number"]
         tap(page, person.id_number[-6:])
         press(page, "kiosk.sign-in")
-        require_large(page, language, screen)
+        require_large(page, language)
         for address in ("/kiosk/", f"/kiosk/cases/{number}", "/kiosk/idle"):
             page.goto(address)
-            require_large(page, language, screen)
+            require_large(page, language)
 
 
-def require_large(page: Page, language: str, screen: dict[str, int]) -> None:
-    found = page.evaluate(MEASURED)
-    assert found == {"small": [], "narrow": [], "beyond": [], "width": screen["width"]}, page.url
-    checked = page.evaluate(CHECK, language == "en")
-    assert checked["language"] == language
-    results = AxeResults({"violations": checked["violations"]})
-    assert results.violations_count == 0, results.generate_report()
+def require_large(page: Page, language: str) -> None:
+    for screen in (WIDE, UPRIGHT):
+        require_accessible(page, language, screen)
+        found = page.evaluate(MEASURED)
+        assert found == {"small": [], "narrow": [], "beyond": [], "width": screen["width"]}, page.url

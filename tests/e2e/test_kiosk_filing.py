@@ -5,50 +5,46 @@ from datetime import UTC, datetime, timedelta
 from io import BytesIO
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from PIL import Image
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.languages import CATALOGUES
 from gateway.pages.qr_codes import drawn
 from services.cases.drafts.domain import MOST_DRAFTS
+from tests import accessibility
+from tests.accessibility import PHONE, require_for_everybody
 from tests.counted_ways import CountedWay
+from tests.e2e.test_kiosk import person  # noqa: F401 - fixture
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    CHECK,
-    PHONE,
+    AS_PAGE,
     base,
     browser,
     follow,
     needs_chromium,
-    require_for_everybody,
     visiting,
     words_of,
 )
-from tests.kiosks import UPRIGHT, WIDE, at_kiosk
+from tests.kiosks import UPRIGHT, WIDE, at_kiosk, require_accessible
+from tests.processes import SLOW
 from tests.unit.files import PDF
+from tests.variants import languages, ways_with_and_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
 ITEM = "elderly-card"
 ADDRESS = "四川省广安市广安区北街5号"
 A4 = (595, 842)
+REFRESH = '<meta http-equiv="refresh" content="{}; '
 
 
 def history_of(people, username, number):
     return people.sign_in(username).get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
 
 
-@pytest.fixture(scope="module")
-def newcomers():
-    """User names of people who have an ID number and a phone, but have not applied for anything. They are staff, who
-    can use a kiosk like any citizen."""
-    return iter(("auditor", "operator", "clerk2", "officer5", "officer4", "officer3"))
-
-
-@pytest.mark.parametrize(("language", "scripts"), [("zh-Hans", True), ("en", False)])
-def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, people, newcomers, language, scripts):  # noqa: F811
-    username = next(newcomers)
+@ways_with_and_without_scripts
+def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, people, person, language, scripts):  # noqa: F811
+    username = person.username
     with at_kiosk(browser, base, username, language, scripts=scripts) as kiosk:
         say = CATALOGUES[language]
         kiosk.goto("/kiosk/apply")
@@ -70,8 +66,8 @@ def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, peo
     assert (entry["event"], entry["channel"], entry["actor"]) == ("case.submitted", "kiosk", "citizen")
 
 
-def test_a_touch_answers_in_a_browser_that_does_not_say_which_button_it_was(browser, base, newcomers):  # noqa: F811
-    with at_kiosk(browser, base, next(newcomers)) as kiosk:
+def test_a_touch_answers_in_a_browser_that_does_not_say_which_button_it_was(browser, base, person):  # noqa: F811
+    with at_kiosk(browser, base, person.username) as kiosk:
         # Safari before 15.4 lacks this property, and gives no focus to a button
         kiosk.add_init_script("delete SubmitEvent.prototype.submitter")
         kiosk.add_init_script("addEventListener('mousedown', event => event.preventDefault(), true)")
@@ -82,8 +78,8 @@ def test_a_touch_answers_in_a_browser_that_does_not_say_which_button_it_was(brow
         expect(kiosk.locator("#send")).to_be_visible()
 
 
-def test_another_language_is_no_answer(browser, base, newcomers):  # noqa: F811
-    with at_kiosk(browser, base, next(newcomers)) as kiosk:
+def test_another_language_is_no_answer(browser, base, person):  # noqa: F811
+    with at_kiosk(browser, base, person.username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
         kiosk.locator("#address").fill("Half of it")
         follow(kiosk.locator(".oh-languages [lang=zh-Hans]"))
@@ -97,17 +93,16 @@ def test_another_language_is_no_answer(browser, base, newcomers):  # noqa: F811
         expect(kiosk.locator("button[name=delivery]").first).to_be_visible()
 
 
-def test_who_has_too_many_drafts_is_told_so(browser, base, people, newcomers):  # noqa: F811
-    username = next(newcomers)
+def test_who_has_too_many_drafts_is_told_so(browser, base, people, person):  # noqa: F811
+    username = person.username
     citizen, begun = people.sign_in(username), {"item": "residence-permit", "form": {}}
-    drafts = [citizen.post("/api/v1/drafts", json=begun).raise_for_status().json()["id"] for _ in range(MOST_DRAFTS)]
+    for _ in range(MOST_DRAFTS):
+        citizen.post("/api/v1/drafts", json=begun).raise_for_status()
     with at_kiosk(browser, base, username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
         kiosk.locator("#address").fill(ADDRESS)
         follow(kiosk.get_by_role("button", name=CATALOGUES["en"]("kiosk-filing.next")))
         expect(kiosk.get_by_role("alert")).to_have_text(CATALOGUES["en"]("draft.too-many"))
-    for each in drafts:
-        citizen.delete(f"/api/v1/drafts/{each}").raise_for_status()
 
 
 @pytest.fixture
@@ -135,7 +130,7 @@ def scan(browser, base, kiosk, language="en"):  # noqa: F811
     phone = browser.new_page(
         base_url=base, viewport=PHONE, locale=language, has_touch=True, is_mobile=True, device_scale_factor=2
     )
-    phone.add_init_script(AXE_SCRIPT)
+    phone.set_default_timeout(SLOW * 1000)
     phone.goto(f"/bring#{ticket}")
     expect(phone.locator(".oh-box").first).to_be_visible()
     return phone
@@ -156,7 +151,7 @@ def test_a_paper_takes_a_touch_on_the_phone_and_is_seen_at_the_kiosk(browser, ba
         assert kiosk.locator("#document-identity img").first.evaluate(
             "each => each.decode().then(() => each.naturalWidth)"
         )
-        assert kiosk.locator("input[type=file]").count() == 0
+        expect(kiosk.locator("input[type=file]")).to_have_count(0)
 
         follow(kiosk.locator("#document-identity button").first)
         expect(kiosk.locator("#document-identity img")).to_have_count(1)
@@ -188,9 +183,20 @@ def test_there_is_time_to_photograph_papers(browser, base, people, paper):  # no
 
 def test_without_scripts_the_kiosk_looks_for_pictures_by_itself(browser, base, draft, paper):  # noqa: F811
     with at_kiosk(browser, base, "citizen2", scripts=False) as kiosk:
-        kiosk.goto(f"{draft}/check")
+        without_pictures = kiosk.request.get(f"{draft}/check", headers=AS_PAGE)
+        assert REFRESH.format(10) in without_pictures.text()
+
+        def show_page_that_reloads_after(seconds: int) -> None:
+            body = without_pictures.text().replace(REFRESH.format(10), REFRESH.format(seconds))
+            kiosk.route(f"**{draft}/check", lambda route: route.fulfill(response=without_pictures, body=body), times=1)
+            kiosk.goto(f"{draft}/check", wait_until="commit")
+
+        show_page_that_reloads_after(3_600)
         phone = scan(browser, base, kiosk)
         phone.locator("#camera-identity").set_input_files(paper)
+        expect(phone.locator("#paper-identity + .govuk-tag")).to_contain_text("1")
+        expect(kiosk.locator("#document-identity img")).to_have_count(0)
+        show_page_that_reloads_after(0)
         expect(kiosk.locator("#document-identity img")).to_be_visible()
         phone.close()
 
@@ -205,7 +211,7 @@ def test_a_phone_hands_in_pictures_and_nothing_else(browser, base, draft, tmp_pa
         phone.locator("#camera-identity").set_input_files(scan_of_it)
         expect(phone.locator("[role=alert]")).to_be_visible()
         kiosk.reload()
-        assert kiosk.locator("#document-identity figure").count() == 0
+        expect(kiosk.locator("#document-identity figure")).to_have_count(0)
         phone.close()
 
 
@@ -244,7 +250,7 @@ def test_one_touch_prints_on_one_sheet(browser, base, granted, kind):  # noqa: F
     with at_kiosk(browser, base, "citizen2") as kiosk:
         kiosk.add_init_script("window.print = () => { document.documentElement.dataset.printed = 'yes'; }")
         kiosk.goto("/kiosk/print")
-        assert "林雨桐" not in kiosk.locator("main").inner_text()
+        expect(kiosk.locator("main")).not_to_contain_text("林雨桐")
         way = CountedWay(kiosk)
         number = granted[kind == "receipts"]
         way.follow(kiosk.locator(f"form[action='/kiosk/print/{kind}/{number}'] button"))
@@ -256,10 +262,9 @@ def test_one_touch_prints_on_one_sheet(browser, base, granted, kind):  # noqa: F
         assert sheet.extract_text().strip() == ""
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_pages_are_for_everybody(browser, base, draft, granted, language):  # noqa: F811
     with at_kiosk(browser, base, "citizen2", language) as kiosk:
-        kiosk.add_init_script(AXE_SCRIPT)
         for address in (
             *("/kiosk/apply", "/kiosk/apply/by-theme", "/kiosk/apply/by-letters?typed=L", "/kiosk/print"),
             *(
@@ -269,11 +274,10 @@ def test_the_pages_are_for_everybody(browser, base, draft, granted, language):  
             *(f"{draft}/check", f"/kiosk/sent/{granted[1]}", "/kiosk/apply/birth-registration"),
         ):
             kiosk.goto(address)
-            require_for_everybody(kiosk, language)
-            for size in (UPRIGHT, WIDE):
-                kiosk.set_viewport_size(size)
-                found = kiosk.evaluate(CHECK, False)
-                assert (found["width"], found["violations"]) == (size["width"], [])
+            if accessibility.is_full:
+                require_for_everybody(kiosk, language)
+            for screen in (WIDE, UPRIGHT):
+                require_accessible(kiosk, language, screen)
         kiosk.goto(f"{draft}/check")
         phone = scan(browser, base, kiosk, language)
         require_for_everybody(phone, language)

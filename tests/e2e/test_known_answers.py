@@ -19,7 +19,6 @@ HOME = "四川省广安市广安区北街5号"
 
 
 def test_a_draft_begins_with_what_is_known_and_says_from_where(people, person) -> None:  # noqa: F811
-    # use a new person. Other tests give the demo's people addresses and certificates, which count before a case
     citizen = people.sign_in(person.username)
     own = {"full_name": "陈晓明", "id_number": person.id_number, "telephone": person.phone.removeprefix("+86")}
     people.file(person.username, ITEM, form=people.example(ITEM) | own | {"current_address": HOME}).raise_for_status()
