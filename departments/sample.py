@@ -46,9 +46,21 @@ log = logging.getLogger("case-system")
 def open_database() -> sqlite3.Connection:
     database = sqlite3.connect(os.environ.get("CASE_SYSTEM_DATABASE", "case-system.db"), timeout=60)
     database.row_factory = sqlite3.Row
-    database.execute("PRAGMA journal_mode = WAL")
+    while not switch_to_wal(database):
+        time.sleep(PAUSE_SECONDS)
     database.executescript(TABLES)
     return database
+
+
+def switch_to_wal(database: sqlite3.Connection) -> bool:
+    """Return False if another connection is creating the file. SQLite does not apply its timeout to this statement."""
+    try:
+        database.execute("PRAGMA journal_mode = WAL")
+    except sqlite3.OperationalError as error:
+        if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
+            raise
+        return False
+    return True
 
 
 def take(database: sqlite3.Connection, api: Api, event: Envelope) -> None:

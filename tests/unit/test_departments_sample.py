@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -138,6 +139,16 @@ def test_a_case_that_was_taken_back_leaves_the_desk(database: sqlite3.Connection
     take(database, api, event(1))
     assert desk(database) == []
     assert CliRunner().invoke(main, ["decide", "N-1", "approve", "--official", *OFFICIAL]).exit_code == 1
+
+
+def test_it_waits_while_another_thread_creates_the_database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("CASE_SYSTEM_DATABASE", str(tmp_path / "new.db"))
+    with closing(sqlite3.connect(tmp_path / "new.db")) as other:
+        other.execute("BEGIN IMMEDIATE")
+        monkeypatch.setattr(sample, "time", SimpleNamespace(sleep=lambda _: other.rollback()))
+        with closing(open_database()) as database:
+            assert database.execute("PRAGMA journal_mode").fetchone()[0] == "wal"
+            assert desk(database) == []
 
 
 def test_it_waits_for_a_platform_that_is_away_and_says_what_is_wrong_with_its_settings(
