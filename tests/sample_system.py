@@ -48,6 +48,7 @@ SELECT (SELECT count(*) FROM case_history WHERE number = wanted AND event = 'cas
     (SELECT count(*) FROM attachments WHERE number = wanted AND status = 'clean'), count(*)
 FROM unnest(%s) AS wanted GROUP BY 1, 2, 3
 """
+_DECIDED = "SELECT count(DISTINCT number) FROM case_history WHERE number = ANY(%s) AND event = 'case.approved'"
 
 
 class CaseSystem:
@@ -90,7 +91,9 @@ class CaseSystem:
             return {(approvals, notes, files): cases for approvals, notes, files, cases in cursor.fetchall()}
 
     def count_decided(self, numbers: Collection[str]) -> int:
-        return sum(cases for (approvals, _, _), cases in self.effects(numbers).items() if approvals)
+        with closing(psycopg2.connect(self._cases)) as connection, connection.cursor() as cursor:
+            cursor.execute(_DECIDED, [list(numbers)])
+            return int(cursor.fetchall()[0][0])
 
 
 @contextmanager
@@ -99,6 +102,9 @@ def working(platform: Platform, folder: Path) -> Iterator[CaseSystem]:
     system.start()
     try:
         yield system
+    except AssertionError as error:
+        error.add_note(f"The end of the case system's log:\n{system.log()[-5_000:]}")
+        raise
     finally:
         system.kill()
 
@@ -111,7 +117,9 @@ def assign(people: People, filed: Sequence[httpx2.Response]) -> list[str]:
 
         def try_once(wanted: list[dict[str, object]] = wanted) -> bool:
             asked = {"to": [CASE_SYSTEM], "cases": wanted}
-            return people.sign_in("supervisor").post("/api/v1/cases/assignments", json=asked).is_success
+            response = people.sign_in("supervisor").post("/api/v1/cases/assignments", json=asked)
+            # cases that are locked at this moment are skipped, for example by an earlier attempt that timed out
+            return response.is_success and not response.json()["left"]
 
         wait_until("they are assigned", try_once)
     return [case["number"] for case in cases]

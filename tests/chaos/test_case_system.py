@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import random
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import httpx2
 import pytest
 
 from onehall.local.platform import Platform
@@ -17,17 +19,27 @@ from tests.sample_system import ITEM, assign, working
 CASES, KILLS = 1_000, 50
 ALSO_KILLED = ("cases", "gateway")
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
+
+
+def file_one(people: People) -> httpx2.Response:
+    """File a case, and retry with the same key while an overloaded platform responds with 503."""
+    key = str(uuid.uuid4())
+
+    def try_once() -> httpx2.Response | None:
+        response = people.file(item=ITEM, key=key)
+        return None if response.status_code == httpx2.codes.SERVICE_UNAVAILABLE else response
+
+    return wait_until("the filing is answered", try_once)
 
 
 def test_each_of_a_thousand_cases_has_one_decision_one_note_and_one_file(
     platform: Platform, people: People, tmp_path: Path
 ) -> None:
     people.example(ITEM)
-    people.sign_in("citizen")
     with working(platform, tmp_path) as system:
         with ThreadPoolExecutor(8) as pool:
-            filed = list(pool.map(lambda _: people.file(item=ITEM), range(CASES)))
+            filed = list(pool.map(lambda _: file_one(people), range(CASES)))
         numbers = assign(people, filed)
         for kills in range(KILLS):
             enough = CASES * kills // KILLS
@@ -37,4 +49,4 @@ def test_each_of_a_thousand_cases_has_one_decision_one_note_and_one_file(
             system.start()
         await_all(platform)
         wait_until("all are decided", lambda: system.count_decided(numbers) == CASES)
-        assert system.effects(numbers) == {(1, 1, 1): CASES}, system.log()
+        assert system.effects(numbers) == {(1, 1, 1): CASES}
