@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import csv
 import io
-import os
+import re
 import subprocess
-import time
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -16,7 +15,8 @@ import psycopg2.extras
 import pytest
 
 from onehall.local.platform import Platform
-from tests.conftest import PORT, STATE
+from tests.chaos.ports import OWN_PORT
+from tests.conftest import STATE
 from tests.former_systems import TABLES, FormerSystem, when
 from tests.ledger import Ledger
 from tests.people import People
@@ -27,7 +27,7 @@ CASES = 10_000
 LONGEST = 1_800
 MOST_MEGABYTES = 300
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.timeout(2 * LONGEST)]
 
 
 def invented() -> FormerSystem:
@@ -56,18 +56,27 @@ def export(system: FormerSystem, platform: Platform, folder: Path) -> list[str]:
     return [str(folder / f"{table}.csv") for table in TABLES]
 
 
-def most_megabytes_of(process: subprocess.Popen[bytes]) -> float:
-    """Wait until the process has ended well, and return the most memory that it has had."""
-    _, status, usage = wait_until(
-        "the command ends", lambda: (ended := os.wait4(process.pid, os.WNOHANG))[0] and ended, LONGEST
-    )
-    process.returncode = os.waitstatus_to_exitcode(status)
+def peak_megabytes_of(process: subprocess.Popen[bytes]) -> float:
+    """Wait until the process has succeeded, and return its peak memory.
+
+    `ru_maxrss` cannot tell this: on Linux a child inherits it from its parent, and after other tests pytest itself has
+    used more than the limit.
+    """
+    kilobytes = [0]
+
+    def has_ended() -> bool:
+        # the file is there until `poll` has reaped the process, but loses this line when the process exits
+        status = Path(f"/proc/{process.pid}/status").read_text()
+        kilobytes.extend(map(int, re.findall(r"VmHWM:\s*(\d+)", status)))
+        return process.poll() is not None
+
+    wait_until("the command ends", has_ended, LONGEST)
     assert process.returncode == 0
-    return usage.ru_maxrss / 1_000
+    return max(kilobytes) / 1_000
 
 
 def test_a_take_over_that_is_killed_goes_on_and_tells_nobody_of_the_past(tmp_path: Path) -> None:
-    with fresh(STATE / "test-taking-over", PORT + 108) as platform:
+    with fresh(STATE / "test-taking-over", OWN_PORT) as platform:
         platform.up()
         ledger = Ledger(platform, {})
         command = ["cli", "case", "take-over", *export(invented(), platform, tmp_path)]
@@ -78,7 +87,6 @@ def test_a_take_over_that_is_killed_goes_on_and_tells_nobody_of_the_past(tmp_pat
         def count_cases() -> int:
             return ledger.query("cases", "SELECT count(*) FROM cases")[0][0]
 
-        begun = time.monotonic()
         with (tmp_path / "first.csv").open("wb") as output, running(command, platform.environment, output) as first:
             wait_until(
                 "half of them are here", lambda: count_cases() >= CASES // 2 or first.poll() is not None, LONGEST
@@ -88,9 +96,8 @@ def test_a_take_over_that_is_killed_goes_on_and_tells_nobody_of_the_past(tmp_pat
         assert CASES // 2 <= len(before) < CASES
 
         with (tmp_path / "numbers.csv").open("wb") as output, running(command, platform.environment, output) as second:
-            megabytes = most_megabytes_of(second)
-        print(f"both runs: {time.monotonic() - begun:.0f} s, {megabytes:.0f} MB")
-        assert megabytes <= MOST_MEGABYTES
+            megabytes = peak_megabytes_of(second)
+        assert 0 < megabytes <= MOST_MEGABYTES
 
         rows = csv.DictReader(io.StringIO((tmp_path / "numbers.csv").read_text("utf-8-sig")))
         listed = {row["former_number"].strip(): row["number"].strip() for row in rows}

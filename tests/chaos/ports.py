@@ -1,0 +1,9 @@
+"""The gateway ports of this package's platforms. All its tests run in one process, one after the other."""
+
+from tests.conftest import PORT
+
+SHARED_PORT = PORT + 128
+"""For the fixture `platform`."""
+
+OWN_PORT = PORT + 132
+"""For a platform that a single test starts and stops."""
