@@ -36,9 +36,6 @@ TOLD = {
 """The types of events about which citizens get a message. The closing of a case is not one of them, because the message
 about the decision mentions it."""
 
-UNACKED_SECONDS = 60
-"""How many seconds to wait until all messages are acknowledged. The broker only counts them every few seconds."""
-
 
 class Ledger:
     """Compares what was committed with what has arrived, in the databases and queues of a platform.
@@ -72,7 +69,7 @@ class Ledger:
     def require_nothing_in_hand(self) -> None:
         """Check that no program has taken messages from the platform's queues without acknowledging them. Wait a while
         for this."""
-        wait_until("everything is acknowledged", lambda: self.unacknowledged() == 0, UNACKED_SECONDS)
+        wait_until("everything is acknowledged", lambda: self.unacknowledged() == 0)
 
     def unacknowledged(self) -> int:
         """Return how many messages in all queues are not acknowledged. The number is from the last time that the broker

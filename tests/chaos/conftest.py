@@ -1,4 +1,4 @@
-"""A whole platform with two replicas of each service, and its outside subscribers, which listen all the time."""
+"""The platform of the chaos tests, and its outside subscribers, which listen all the time."""
 
 from __future__ import annotations
 
@@ -13,15 +13,39 @@ import trustme
 from contracts import topology
 from onehall.local.platform import Platform
 from services.identity.demo import DEPARTMENTS
+from tests import push_service
 from tests.chaos.faults import await_all
+from tests.chaos.ports import SHARED_PORT
 from tests.chaos.subscribers import Heard, hooked, listening
+from tests.conftest import STATE
 from tests.endpoints import listening as endpoint_of
 from tests.ledger import Ledger
 from tests.people import People
+from tests.platforms import fresh
 
 HERE = Path(__file__).parent
 
 WEBHOOK = ("civil-affairs", "chaos")
+
+
+@pytest.fixture(scope="package")
+def platform(webhook_ca_file: Path) -> Iterator[Platform]:
+    """A platform with two replicas of each service and the polling intervals of production. No other package uses it,
+    because these tests kill its servers and count over all its queues."""
+    with ExitStack() as stack:
+        with pytest.MonkeyPatch.context() as settings:
+            for name, value in {"ONEHALL_WEBHOOK_CA_FILE": str(webhook_ca_file), **push_service.SETTINGS}.items():
+                settings.setenv(name, value)
+            platform = stack.enter_context(fresh(STATE / "test-chaos", SHARED_PORT, replicas=2))
+        platform.up()
+        yield platform
+
+
+@pytest.fixture(scope="package")
+def signed_in(platform: Platform) -> Iterator[People]:
+    people = People(platform)
+    yield people
+    people.leave()
 
 
 @pytest.fixture(scope="package")
@@ -40,6 +64,8 @@ def heard(
         endpoint = stack.enter_context(endpoint_of(webhook_ca))
         hook = stack.enter_context(hooked(platform, *WEBHOOK, endpoint))
         yield heard | {topology.subscription_queue(*WEBHOOK).name: hook}
+        # deleting the webhook needs the gateway, which the last test may have left down
+        await_all(platform)
 
 
 @pytest.fixture(scope="package")
@@ -50,12 +76,12 @@ def ledger(platform: Platform, heard: Mapping[str, Heard]) -> Iterator[Ledger]:
 
 
 @pytest.fixture
-def people(platform: Platform, people: People) -> Iterator[People]:
+def people(platform: Platform, signed_in: People) -> Iterator[People]:
     """Signed in for longer than the test takes, on a platform that is whole. The test before may have failed in the
     middle of a fault."""
     await_all(platform)
-    people.renew()
-    yield people
+    signed_in.renew()
+    yield signed_in
     gc.collect()
 
 

@@ -13,7 +13,7 @@ from itertools import cycle
 import httpx2
 
 from tests.people import People
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 
 ITEMS = {"residence-permit": "officer", "sole-trader": "officer2"}
 """Service item -> the officer of its department."""
@@ -24,8 +24,8 @@ HONEST = {httpx2.codes.CREATED, httpx2.codes.OK, httpx2.codes.CONFLICT, httpx2.c
 PAUSE_SECONDS = 0.2
 """Between two cases of one person: what waits at the end of a long fault stays an amount that can be waited for."""
 
-ANSWER_SECONDS = 120
-"""Far longer than any fault: who is not answered by then never will be."""
+ANSWER_SECONDS = 2 * SLOW
+"""A request waits for the end of a fault, which lasts up to a minute, and then for the recovery."""
 
 
 class Load:
@@ -43,10 +43,10 @@ class Load:
     def filed(self) -> int:
         return len(self.cases)
 
-    def wait_for_more(self, count: int, seconds: float = 60) -> None:
+    def wait_for_more(self, count: int) -> None:
         """Return when so many further filings were answered."""
         wanted = self.filed + count
-        wait_until(f"{count} more filings are answered", lambda: self.filed >= wanted, seconds)
+        wait_until(f"{count} more filings are answered", lambda: self.filed >= wanted)
 
     def end(self) -> None:
         self._ending.set()

@@ -17,21 +17,22 @@ from pika.exceptions import ChannelClosedByBroker
 from cli.demo import ITEM
 from onehall.local.platform import Platform
 from tests.chaos.load import under_load
-from tests.conftest import PORT, STATE
+from tests.chaos.ports import OWN_PORT
+from tests.conftest import STATE
 from tests.ledger import Ledger
 from tests.people import People
 from tests.platforms import fresh
 from tests.processes import wait_until
 from tests.unit.files import picture
 
-pytestmark = pytest.mark.slow
-MINUTES = 300
+pytestmark = pytest.mark.long
+COMMAND_SECONDS = 300
 
 
 def onehall(platform: Platform, *arguments: str) -> str:
     where = ["--state", str(platform.state.folder), "--port", str(platform.ports["gateway"])]
     command = [sys.executable, "-m", "onehall.local", *arguments, *where]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=MINUTES, check=False)
+    done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_SECONDS, check=False)
     assert done.returncode == 0, done.stderr
     return done.stdout
 
@@ -74,9 +75,8 @@ def handing_in(people: People) -> Iterator[set[str]]:
     working.result()
 
 
-@pytest.mark.long
 def test_a_backup_under_load_loses_and_doubles_nothing_and_gives_no_number_again(tmp_path: Path) -> None:
-    with fresh(STATE / "test-backup", PORT + 108) as platform, ExitStack() as stack:
+    with fresh(STATE / "test-backup", OWN_PORT) as platform, ExitStack() as stack:
         platform.up()
         people = People(platform)
         stack.callback(people.leave)

@@ -11,7 +11,7 @@ from tests.chaos.subscribers import listening
 from tests.people import department as client_of
 from tests.processes import Failpoint, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 DEPARTMENT, NAME = "civil-affairs", "changed"
 ADDRESS = f"/api/v1/subscriptions/{NAME}"

@@ -19,9 +19,6 @@ from tests.processes import running, wait_until
 
 QUEUE = topology.service_queue("rating", "cases").name
 
-ANSWER_SECONDS = 120
-"""An election, a minority that pauses and a relay that connects anew, on a busy machine."""
-
 
 def select(url, statement, cases):
     with closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
@@ -67,7 +64,7 @@ class Publishing:
     def wait_for_more(self, count):
         """Return when so many further events are confirmed."""
         wanted = self.confirmed() + count
-        wait_until(f"{count} more events are confirmed", lambda: self.confirmed() >= wanted, ANSWER_SECONDS)
+        wait_until(f"{count} more events are confirmed", lambda: self.confirmed() >= wanted)
 
 
 @pytest.mark.long
@@ -88,21 +85,19 @@ def test_a_node_killed_and_a_network_cut_lose_nothing_that_was_confirmed(servers
         nodes[0].kill()
         publishing.wait_for_more(50)
         nodes[0].start()
-        wait_until("it is back in the cluster", nodes[0].accepts, ANSWER_SECONDS)
+        wait_until("it is back in the cluster", nodes[0].accepts)
 
         nodes[1].cut()
-        wait_until("the minority refuses", lambda: not nodes[1].accepts(), ANSWER_SECONDS)
+        wait_until("the minority refuses", lambda: not nodes[1].accepts())
         publishing.wait_for_more(50)
         nodes[1].mend()
-        wait_until("it is back in the cluster", nodes[1].accepts, ANSWER_SECONDS)
+        wait_until("it is back in the cluster", nodes[1].accepts)
         publishing.wait_for_more(50)
 
         publishing.end()
-        wait_until("all is confirmed", lambda: publishing.confirmed() == 2 * len(publishing.cases), ANSWER_SECONDS)
+        wait_until("all is confirmed", lambda: publishing.confirmed() == 2 * len(publishing.cases))
         rating = servers.environment["ONEHALL_RATING_DATABASE_URL"]
-        wait_until(
-            "all is handled", lambda: handled(rating, publishing.cases) == 2 * len(publishing.cases), ANSWER_SECONDS
-        )
+        wait_until("all is handled", lambda: handled(rating, publishing.cases) == 2 * len(publishing.cases))
         invited = select(rating, "SELECT subject FROM outbox WHERE subject = ANY(%s)", publishing.cases)
         assert sorted(invited) == sorted((case,) for case in publishing.cases), "one invitation for each case"
         wait_until("nothing waits and nothing is in hand", lambda: queue(management).get("messages") == 0)

@@ -19,7 +19,7 @@ from onehall.local.platform import Platform
 from tests.integration.subscribing import Command, Proxy, Queue, event, numbers, running
 from tests.processes import SLOW, wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 MORE_THAN_IT_FETCHES = 80
 

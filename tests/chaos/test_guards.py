@@ -49,6 +49,7 @@ def _entries(people, number, event):
     return [entry for entry in people.history(number) if entry["event"] == event]
 
 
+@pytest.mark.long
 def test_a_change_whose_consumer_was_killed_before_its_ack_counts_once(platform, people, ledger, tmp_path):
     module = ["services.cases"]
     number, changes = change_a_rating_and_kill_the_consumer_before_its_ack(platform, people, module, tmp_path)

@@ -78,6 +78,7 @@ def test_an_action_whose_service_is_killed_is_done_once_and_its_caller_told_the_
     ledger.require_one_effect_each({number})
 
 
+@pytest.mark.long
 def test_a_relay_killed_between_confirm_and_mark(platform, people, ledger, tmp_path):
     failpoint = Failpoint("relay.confirmed", tmp_path)
     with in_place_of(platform, "relay-cases", ["chassis.relay", "cases"], failpoint) as relay:
@@ -91,7 +92,7 @@ def test_a_relay_killed_between_confirm_and_mark(platform, people, ledger, tmp_p
     ("service", "type_"),
     [
         ("notify", "case.submitted"),
-        ("rating", "case.closed"),
+        pytest.param("rating", "case.closed", marks=pytest.mark.long),
         pytest.param("notify", "case.closed", marks=pytest.mark.long),
         pytest.param("rating", "case.submitted", marks=pytest.mark.long),
     ],
@@ -112,6 +113,7 @@ def test_a_consumer_killed_between_commit_and_ack(platform, people, ledger, tmp_
     ledger.require_one_effect_each(filed)
 
 
+@pytest.mark.long
 def test_a_joint_case_is_told_once_though_its_consumer_is_killed_before_its_ack(platform, people, ledger, tmp_path):
     failpoint = Failpoint("committed.case.submitted", tmp_path)
     with in_place_of(platform, "notify", ["services.notify"], failpoint) as consumer:
@@ -156,6 +158,7 @@ def request_of(program, number):
     return program.get(f"/api/v1/evidence/requests/{known}").raise_for_status().json()
 
 
+@pytest.mark.long
 def test_every_process_of_the_platform_killed_once_under_load(platform, people, ledger):
     with under_load(people) as load:
         for name in OURS:

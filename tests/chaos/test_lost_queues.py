@@ -15,10 +15,7 @@ from tests.chaos.faults import let_queues_be_written, programs_of, stopped
 from tests.chaos.load import under_load
 from tests.processes import SLOW, wait_until
 
-pytestmark = pytest.mark.slow
-
-FOUND_SECONDS = 30
-"""`docs/runbook.md` promises 10; this is the patience with a machine that has other things to do."""
+pytestmark = pytest.mark.long
 
 SERVICE = topology.service_queue("notify", "cases")
 DEPARTMENT = topology.subscription_queue("civil-affairs", "cases")
@@ -52,22 +49,19 @@ def restart_broker(platform):
     platform.restart("broker")
     now = time.time()
     looked = 'onehall_relay_looked_timestamp{source="cases"}'
-    wait_until("the relay has looked", lambda: of_relay(platform, looked) > now, SLOW)
+    wait_until("the relay has looked", lambda: of_relay(platform, looked) > now)
 
 
-@pytest.mark.parametrize(
-    "queue", [SERVICE, pytest.param(DEPARTMENT, marks=pytest.mark.long)], ids=["service", "department"]
-)
+@pytest.mark.parametrize("queue", [SERVICE, DEPARTMENT], ids=["service", "department"])
 def test_a_lost_queue_is_made_again_and_its_subscriber_gets_what_it_missed(platform, people, ledger, queue):
     before = restored(platform, queue)
     with under_load(people) as load, broker_channel(platform) as channel:
         channel.queue_delete(queue.name)
-        wait_until(f"{queue.name} is found missing", lambda: restored(platform, queue) > before, FOUND_SECONDS)
+        wait_until(f"{queue.name} is found missing", lambda: restored(platform, queue) > before)
         load.wait_for_more(10)
     ledger.require_one_effect_each(load.cases)
 
 
-@pytest.mark.long
 def test_a_queue_with_damaged_files_is_replaced_and_its_subscriber_gets_what_it_missed(platform, people, ledger):
     let_queues_be_written(platform)
     before = restored(platform, SERVICE)
@@ -75,7 +69,7 @@ def test_a_queue_with_damaged_files_is_replaced_and_its_subscriber_gets_what_it_
         with stopped(platform, "broker"):
             damage(platform, SERVICE.name)
             load.wait_for_more(10)
-        wait_until("it is replaced", lambda: restored(platform, SERVICE) > before, STUCK_SECONDS + 4 * FOUND_SECONDS)
+        wait_until("it is replaced", lambda: restored(platform, SERVICE) > before, STUCK_SECONDS + SLOW)
         load.wait_for_more(10)
     ledger.require_one_effect_each(load.cases)
 
@@ -86,7 +80,6 @@ def test_a_queue_with_damaged_files_is_replaced_and_its_subscriber_gets_what_it_
     assert restored(platform, SERVICE) == before
 
 
-@pytest.mark.long
 def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too(platform, people, ledger):
     """The relay asks which dead letters are left before it fills a queue. They stay until an operator deletes them."""
     first = people.file_until_answered()
@@ -106,18 +99,17 @@ def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too
         )
     cases = {first, people.file_until_answered()}
     try:
-        wait_until("it is replaced", lambda: restored(platform, SERVICE) > before, STUCK_SECONDS + 4 * FOUND_SECONDS)
+        wait_until("it is replaced", lambda: restored(platform, SERVICE) > before, STUCK_SECONDS + SLOW)
         wait_until("notify has heard all", lambda: not ledger.lost("notify", cases), STUCK_SECONDS + SLOW)
     finally:
         # twice, as the runbook says
         for _ in range(2):
             with broker_channel(platform) as channel:
                 channel.queue_delete(SERVICE.dead)
-                wait_until("it is there", lambda: broker.exists(channel.connection, SERVICE.dead), SLOW)
+                wait_until("it is there", lambda: broker.exists(channel.connection, SERVICE.dead))
     ledger.require_one_effect_each(cases)
 
 
-@pytest.mark.long
 def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, people, ledger):
     """Answers are stored nowhere else, so their queue stays until an operator deletes it."""
     let_queues_be_written(platform)
@@ -126,9 +118,9 @@ def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, peo
     cases = [people.file_until_answered() for _ in range(3)]
     for number in cases:
         people.close(number)
-        wait_until("the case is rated", lambda number=number: people.rate(number).is_success, SLOW)
+        wait_until("the case is rated", lambda number=number: people.rate(number).is_success)
     for number in cases:
-        wait_until("its history says so", lambda number=number: "case.rated" in _events(people, number), SLOW)
+        wait_until("its history says so", lambda number=number: "case.rated" in _events(people, number))
     # twice, as the runbook says
     for _ in range(2):
         with broker_channel(platform) as channel:
@@ -141,8 +133,8 @@ def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, peo
 
 
 def wait_until_answers_are_read(channel):
-    wait_until("it is there", lambda: broker.exists(channel.connection, ANSWERS.name), FOUND_SECONDS)
-    wait_until("cases reads it", lambda: channel.queue_declare(ANSWERS.name, passive=True).method.consumer_count, SLOW)
+    wait_until("it is there", lambda: broker.exists(channel.connection, ANSWERS.name))
+    wait_until("cases reads it", lambda: channel.queue_declare(ANSWERS.name, passive=True).method.consumer_count)
 
 
 def _events(people, number):
@@ -165,19 +157,18 @@ def test_a_lost_queue_of_answers_is_made_again_and_read(platform, ledger):
     before = restored(platform, ANSWERS)
     with broker_channel(platform) as channel:
         channel.queue_delete(ANSWERS.name)
-        wait_until("it is found missing", lambda: restored(platform, ANSWERS) > before, FOUND_SECONDS)
+        wait_until("it is found missing", lambda: restored(platform, ANSWERS) > before)
         # it is told a moment before it is done
         wait_until_answers_are_read(channel)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("queue", [SERVICE, DEPARTMENT], ids=["service", "department"])
 def test_a_lost_binding_is_made_again_and_its_subscriber_gets_what_it_missed(platform, people, ledger, queue):
     before = restored(platform, queue)
     with under_load(people) as load, broker_channel(platform) as channel:
         for pattern in bindings(platform, queue):
             channel.queue_unbind(queue.name, topology.exchange(queue.source), pattern)
-        wait_until(f"{queue.name} is found unbound", lambda: restored(platform, queue) > before, FOUND_SECONDS)
+        wait_until(f"{queue.name} is found unbound", lambda: restored(platform, queue) > before)
         load.wait_for_more(10)
     ledger.require_one_effect_each(load.cases)
 

@@ -46,7 +46,8 @@ def test_a_broker_killed_under_load_loses_nothing(platform, people, ledger):
     ledger.require_one_effect_each(load.cases)
 
 
-@pytest.mark.parametrize("seconds", [5, pytest.param(30, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("seconds", [5, 30])
 def test_filings_are_answered_while_the_broker_is_frozen(platform, people, ledger, seconds):
     before = pids(platform)
     with under_load(people) as load:
@@ -102,7 +103,8 @@ def test_with_the_broker_down_filing_answers_and_the_event_follows(platform, peo
     people.file_until_answered()
     before = pids(platform)
     with stopped(platform, "broker"):
-        filed = wait_until("the gateway has noticed", people.file)
+        wait_until("the gateway has noticed", lambda: health.misses_broker(platform.ports["gateway"]))
+        filed = people.file()
         assert filed.status_code == httpx2.codes.CREATED
         number = filed.json()["number"]
         assert people.history(number)[0]["event"] == "case.submitted"
@@ -110,7 +112,8 @@ def test_with_the_broker_down_filing_answers_and_the_event_follows(platform, peo
     assert pids(platform) == before, "no process ended for want of a broker"
 
 
-@pytest.mark.parametrize("seconds", [1, pytest.param(60, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("seconds", [1, 60])
 def test_with_the_database_down_the_answer_is_503_and_every_process_lives_on(platform, people, ledger, seconds):
     filed = {people.file_until_answered() for _ in range(5)}
     before = pids(platform)
@@ -128,7 +131,7 @@ def test_with_the_database_down_the_answer_is_503_and_every_process_lives_on(pla
     ledger.require_one_effect_each(filed | load.cases)
     assert pids(platform) == before
     for name in topology.SERVICES:
-        assert readiness(platform, name) == {200}
+        wait_until(f"{name} is ready again", lambda name=name: readiness(platform, name) == {200})
 
 
 @pytest.mark.long
@@ -156,13 +159,12 @@ def almost_an_event(**change):
 @pytest.mark.parametrize(
     "body",
     [
-        b"\xff\xfe",
-        b"{}",
-        almost_an_event(type="case.unheard-of"),
-        almost_an_event(traceparent=5),
-        almost_an_event(time="2026-01-01T00:00:00"),
+        pytest.param(b"\xff\xfe", id="bytes", marks=pytest.mark.long),
+        pytest.param(b"{}", id="empty", marks=pytest.mark.long),
+        pytest.param(almost_an_event(type="case.unheard-of"), id="type", marks=pytest.mark.long),
+        pytest.param(almost_an_event(traceparent=5), id="trace"),
+        pytest.param(almost_an_event(time="2026-01-01T00:00:00"), id="time", marks=pytest.mark.long),
     ],
-    ids=["bytes", "empty", "type", "trace", "time"],
 )
 def test_an_unreadable_event_is_a_dead_letter_and_its_neighbours_are_unharmed(platform, people, ledger, body):
     routing_key = "case.submitted.civil-affairs.-.-.-"

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.chaos.faults import beside, in_place_of, stopped
-from tests.processes import Failpoint, kill, running, wait_until
+from tests.processes import SLOW, Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -74,7 +74,7 @@ def test_a_relay_that_comes_to_a_frozen_broker_waits_for_it(platform):
     with socket.create_server(("127.0.0.1", 0)) as silent, stopped(platform, "relay-cases"):
         uri = f"amqp://somebody:secret@127.0.0.1:{silent.getsockname()[1]}/%2F"
         with running(["chassis.relay", "cases"], beside(platform, "relay-cases"), AMQP_URI=uri):
-            silent.settimeout(60)
+            silent.settimeout(SLOW)
             calls = [silent.accept()[0] for _ in range(2)]
             for call in calls:
                 call.close()

@@ -23,17 +23,15 @@ from cli import doctor
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT
 from tests.chaos.faults import memory_alarm, pids, stopped
+from tests.chaos.ports import OWN_PORT
 from tests.command_line import call_command
-from tests.conftest import PORT
 from tests.people import People
 from tests.platforms import fresh
 from tests.processes import SLOW, wait_until
 from tests.read_only import all_sessions_read_only
 from tests.smtp import Controller
 
-pytestmark = pytest.mark.slow
-
-A_MINUTE = 60
+pytestmark = pytest.mark.long
 
 
 def ask(platform: Platform, *arguments: str) -> tuple[int, dict[str, dict[str, Any]]]:
@@ -57,13 +55,13 @@ def require_told(platform: Platform, *expected: str) -> dict[str, dict[str, Any]
         found = wrong(platform)
         return found if set(expected) <= found.keys() else None
 
-    found = wait_until(f"`onehall doctor` names {', '.join(expected)}", told, A_MINUTE)
+    found = wait_until(f"`onehall doctor` names {', '.join(expected)}", told)
     assert all(found[what]["hurt"] and found[what]["next"] for what in expected)
     return found
 
 
 def require_well(platform: Platform) -> None:
-    wait_until("`onehall doctor` finds nothing wrong", lambda: not wrong(platform), 2 * A_MINUTE)
+    wait_until("`onehall doctor` finds nothing wrong", lambda: not wrong(platform))
 
 
 def test_a_process_that_is_gone(platform: Platform, people: People) -> None:
@@ -170,7 +168,6 @@ def refusing_mail_server(platform: Platform) -> Iterator[None]:
             server.stop()
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("refusing_mail_server")
 def test_a_mail_server_that_refuses_us(platform: Platform, people: People) -> None:
     people.file_until_answered()
@@ -185,13 +182,12 @@ def fill(path: Path) -> None:
             file.write(bytes(1 << 20))
 
 
-@pytest.mark.long
 @pytest.mark.skipif(os.getuid() != 0, reason="only root may mount a small disk")
-def test_a_disk_that_is_full_and_has_room_again(tmp_path: Path, worker: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_disk_that_is_full_and_has_room_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(doctor, "LEAST_FREE_BYTES", 100_000_000)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", tmp_path], check=True)
     try:
-        with fresh(tmp_path / "state", PORT + 90 + 4 * worker) as small:
+        with fresh(tmp_path / "state", OWN_PORT) as small:
             small.up()
             require_well(small)
             fill(tmp_path / "filling")

@@ -5,12 +5,14 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from chassis.clock import WRONG
 from cli.demo import PASSWORD
 from cli.oidc import sign_in
 from tests.chaos.faults import last
 from tests.chaos.load import HONEST, under_load
 from tests.chaos.wrong_clocks import Host
 from tests.people import APP
+from tests.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
@@ -26,11 +28,11 @@ def test_a_host_whose_clock_jumps_ends_nothing_locks_nobody_out_and_loses_nothin
     with host.run(platform), under_load(people) as load:
         for jump in (ahead, timedelta(), ahead, timedelta()):
             host.set_ahead(jump)
+            wait_until("the clock has jumped", lambda jump=jump: abs(host.ahead_of_database("cases") - jump) < WRONG)
             for _ in range(5):
                 sign_in(platform.environment["ONEHALL_BASE_URL"], APP, "citizen2", PASSWORD).close()
             load.wait_for_more(10)
             last(LOOK_SECONDS)
-            assert abs(host.ahead_of_database("cases") - jump) < timedelta(seconds=5), "the clock has not jumped"
     assert set(load.answers) <= HONEST, "a request failed"
     assert people.history(waiting)[-1]["event"] == "case.correction-requested", "the case has lapsed early"
     ledger.require_one_effect_each(load.cases | {waiting})

@@ -169,8 +169,9 @@ def can_open(url: str) -> bool:
 
 
 @pytest.mark.slow
-def test_a_lost_queue_is_found_and_made_again(servers, amqp_uri):
-    lost = topology.service_queue("rating", "cases")
+@pytest.mark.parametrize(("service", "source"), [("rating", "cases"), ("cases", topology.ANSWERS)])
+def test_a_lost_queue_is_found_and_made_again(servers, amqp_uri, service, source):
+    lost = topology.service_queue(service, source)
     with (
         running(["chassis.relay", "cases"], servers.environment),
         pika_connection(amqp_uri) as connection,

@@ -20,7 +20,8 @@ from tests.chaos.rolling import has_history_of
 from tests.conftest import STATE
 from tests.kubernetes.cluster import cluster, programs
 
-pytestmark = pytest.mark.long
+# the first test also downloads Kubernetes
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
 GUIDE = (ROOT / "docs" / "kubernetes.md").read_text()
 WAY_BACK = re.findall(r"^kubectl .*", (ROOT / "docs" / "upgrade.md").read_text(), re.MULTILINE)
