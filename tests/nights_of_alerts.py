@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from contracts.topology import SERVICES, processes, publishers
+from tests.debian_servers import require_command
 
 MINUTES = 300
 BEGIN = 60
@@ -165,7 +166,7 @@ def faults(rules: Path, folder: Path, night: Mapping[Series, Values], looks: Map
     written.write_text(json.dumps({"rule_files": [str(rules)], "evaluation_interval": "1m", "tests": [test]}))
     # promtool evaluates one rule after the other. More threads, and collecting garbage often, only cost it time
     environment = os.environ | {"GOMAXPROCS": "1", "GOGC": "500"}
-    command = ["promtool", "test", "rules", str(written)]
+    command = [require_command("prometheus", "promtool"), "test", "rules", str(written)]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     return "" if done.returncode == 0 else done.stdout + done.stderr
 

@@ -52,7 +52,13 @@ class Stamp:
         return [pattern for pattern in (*self.tests, *self.inputs) if not self._files(pattern)]
 
 
-STAMPS: list[Stamp] = []
+STAMPS = [
+    Stamp(
+        file="tests/contract/alerts.stamp",
+        tests=("tests/contract/test_alerts.py",),
+        inputs=("deploy/prometheus/alerts.yml", "contracts/topology.py", "tests/nights_of_alerts.py"),
+    ),
+]
 
 
 class Stamping:

@@ -65,7 +65,7 @@ def faults(root: Path) -> Iterator[str]:
         page, _, heading = rule.get("annotations", {}).get("runbook", "").partition("#")
         if "alert" in rule and not ((root / page).is_file() and heading in anchors((root / page).read_text())):
             yield f"{name}: its runbook {page}#{heading} is not a heading there"
-    yield from _promtool_faults(folder)
+    yield from promtool_faults(folder)
 
 
 def query_faults(query: str, known: dict[str, set[str]]) -> Iterator[str]:
@@ -106,7 +106,7 @@ def _declared(tree: ast.AST) -> Iterator[tuple[str, set[str]]]:
                 yield name, {str(label.value) for label in labels if isinstance(label, ast.Constant)}
 
 
-def _promtool_faults(folder: Path) -> Iterator[str]:
+def promtool_faults(folder: Path) -> Iterator[str]:
     if shutil.which("promtool") is None:
         return
     command = ["promtool", "check", "config", str(folder / "prometheus.yml")]

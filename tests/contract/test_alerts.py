@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,7 +11,7 @@ import pytest
 from contracts.topology import processes, publishers
 from deploy.check import prometheus
 from onehall.local.state import ROOT
-from tests.debian_servers import require_installed
+from tests.debian_servers import require_command
 from tests.nights_of_alerts import (
     BEGIN,
     MINUTES,
@@ -30,11 +29,6 @@ from tests.nights_of_alerts import (
 
 RULES = ROOT / "deploy" / "prometheus" / "alerts.yml"
 QUEUE = "dept.parks.all"
-
-
-@pytest.fixture(autouse=True)
-def _promtool() -> None:
-    require_installed("prometheus", Path(shutil.which("promtool") or "/usr/bin/promtool"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -198,6 +192,13 @@ def named(alert: str, process: str) -> str:
 
 
 @pytest.mark.slow
+def test_promtool_accepts_the_configuration() -> None:
+    """`make check` does this only where promtool is installed."""
+    require_command("prometheus", "promtool")
+    assert list(prometheus.promtool_faults(RULES.parent)) == []
+
+
+@pytest.mark.slow
 def test_all_are_quiet_in_an_ordinary_night(tmp_path: Path) -> None:
     assert not faults(RULES, tmp_path, ordinary(), dict.fromkeys(range(0, MINUTES, 5), ()))
 
@@ -212,7 +213,7 @@ def test_each_alert_has_its_fault() -> None:
     assert {rule["alert"] for rule in prometheus.alerts(ROOT)} == {"AlertingWorks", *FAULTS}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("alert", FAULTS)
 def test_an_alert_fires_and_no_other(alert: str, tmp_path: Path) -> None:
     fault = FAULTS[alert]
@@ -223,7 +224,7 @@ def test_an_alert_fires_and_no_other(alert: str, tmp_path: Path) -> None:
 ONE_IS_ENOUGH = ("CodesRefused", "DeliveriesGivenUp", "EscalationToNobody", "LogoutNoticesGivenUp", "QueueRestored")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("alert", ONE_IS_ENOUGH)
 def test_a_failure_is_told_that_comes_before_prometheus_first_looks(alert: str, tmp_path: Path) -> None:
     """A process has just started. Prometheus sees a counter that begins with 1, and does not grow."""
@@ -233,7 +234,7 @@ def test_a_failure_is_told_that_comes_before_prometheus_first_looks(alert: str, 
     assert not faults(RULES, tmp_path, ordinary() | begun, {BEGIN - 1: (), BEGIN + fault.after: expected})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_given_up_messages_are_forgotten_when_all_were_sent(tmp_path: Path) -> None:
     left = [1 if BEGIN <= minute < BEGIN + 20 else 0 for minute in range(MINUTES)]
     night = ordinary() | FAULTS["DeliveriesGivenUp"].changes | {series("notify", "onehall_deliveries_given_up"): left}
@@ -253,7 +254,7 @@ def all_of(process: str) -> set[str]:
     return {named(alert, process) for alert in ("ProcessMissing", *WITH_THEM.get(process, ()))}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("process", [process.name for process in processes() if not process.is_optional])
 def test_a_process_that_is_gone_is_named_until_it_is_back(process: str, tmp_path: Path) -> None:
     """When a process is gone, even its metric `up` is missing, as on Kubernetes."""
@@ -264,7 +265,7 @@ def test_a_process_that_is_gone_is_named_until_it_is_back(process: str, tmp_path
 READS_STATES = [rule["alert"] for rule in prometheus.alerts(ROOT) if "onehall:known" in rule["expr"]]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("alert", READS_STATES)
 def test_an_alert_does_not_fall_silent_with_its_process(alert: str, tmp_path: Path) -> None:
     fault = FAULTS[alert]
