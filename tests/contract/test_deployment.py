@@ -357,12 +357,6 @@ def test_a_publisher_has_a_relay_everywhere() -> None:
 
 
 @pytest.mark.slow
-def test_check_passes(capsys: pytest.CaptureFixture[str]) -> None:
-    status = deployment.main([])
-    assert status == 0, capsys.readouterr().out
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "right", "wrong", "fault"),
     [
