@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tests.debian_servers import require_installed
 
 if TYPE_CHECKING:
-    import pytest
     from playwright.sync_api import Browser, Playwright
 
 CHROMIUM: Final = Path("/usr/bin/chromium-headless-shell")
@@ -20,39 +22,41 @@ class SharedBrowser:
 
     def __init__(self) -> None:
         self._open: tuple[Playwright, Browser] | None = None
-        self._module = ""
+        self._loop: asyncio.AbstractEventLoop | None = None
 
-    def open(self) -> Browser:
+    @contextmanager
+    def using(self) -> Iterator[Browser]:
+        """Yield the browser, and close the contexts that the block leaves open.
+
+        Playwright marks its event loop as running between its calls. Outside the block that mark is removed, so that
+        other tests can run a loop of their own.
+        """
         if self._open is None:
-            require_installed("chromium-headless-shell fonts-noto-cjk", CHROMIUM)
-            # tests without a browser need not load this
-            from playwright.sync_api import sync_playwright
-
-            playwright = sync_playwright().start()
-            self._open = playwright, playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
-        return self._open[1]
-
-    def make_way(self, test: pytest.Item) -> None:
-        """Close the browser before a test that does not use it, unless an earlier test of the same module did.
-        Playwright leaves an event loop running until it is stopped, so the test could not start one."""
-        module = test.nodeid.partition("::")[0]
-        if _is_used_by(test):
-            self._module = module
-        elif module != self._module:
-            self.close()
+            self._open = _launch()
+            self._loop = asyncio.get_running_loop()
+        asyncio._set_running_loop(self._loop)
+        try:
+            yield self._open[1]
+            for context in self._open[1].contexts:
+                context.close()
+        finally:
+            asyncio._set_running_loop(None)
 
     def close(self) -> None:
         if self._open is not None:
             (playwright, browser), self._open = self._open, None
+            asyncio._set_running_loop(self._loop)
             browser.close()
             playwright.stop()
 
 
-def _is_used_by(test: pytest.Item) -> bool:
-    """Return whether a test uses the shared browser. In some modules, `browser` is a client of their own."""
-    info = getattr(test, "_fixtureinfo", None)
-    found = info.name2fixturedefs.get("browser") if info else None
-    return bool(found) and found[-1].func.__module__ == "tests.e2e.test_pages"
+def _launch() -> tuple[Playwright, Browser]:
+    require_installed("chromium-headless-shell fonts-noto-cjk", CHROMIUM)
+    # tests without a browser need not load this
+    from playwright.sync_api import sync_playwright
+
+    playwright = sync_playwright().start()
+    return playwright, playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
 
 
 SHARED: Final = SharedBrowser()

@@ -52,7 +52,8 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    SHARED.make_way(item)
+    if item.path.parent.name != "e2e":
+        SHARED.close()
 
 
 def pytest_sessionfinish() -> None:

@@ -42,10 +42,8 @@ say = CATALOGUES["en"]
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    browser = SHARED.open()
-    yield browser
-    for context in browser.contexts:
-        context.close()
+    with SHARED.using() as browser:
+        yield browser
 
 
 @pytest.fixture(scope="module")

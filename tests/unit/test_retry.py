@@ -119,5 +119,5 @@ def test_a_missing_browser_fails_in_ci_and_skips_elsewhere(monkeypatch, tmp_path
     monkeypatch.setenv("CI", ci)
     monkeypatch.setattr(browsers, "CHROMIUM", tmp_path / "chromium")
     with pytest.raises((pytest.fail.Exception, pytest.skip.Exception), match="apt-get install") as raised:
-        browsers.SharedBrowser().open()
+        browsers.SharedBrowser().using().__enter__()
     assert raised.type is outcome
