@@ -68,6 +68,7 @@ def test_a_bound_token_opens_the_api_with_a_new_proof_each_time(base: str) -> No
     assert httpx2.get(base + CASES, headers={"Authorization": f"Bearer {token}"}).status_code == 401
 
 
+@pytest.mark.no_retry
 def test_a_pairwise_client_acts_for_a_person_whose_name_it_does_not_learn(
     base: str, onehall: Callable[..., str], people: People
 ) -> None:

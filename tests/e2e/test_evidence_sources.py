@@ -172,6 +172,7 @@ def test_a_hospital_answers_over_the_bus_and_hears_there_what_is_refused(
     assert citizen.await_status(number, "provided")["fields"] == says
 
 
+@pytest.mark.long
 def test_a_register_that_is_away_is_asked_again_until_it_is_late_or_back(platform, citizen, agreement):
     database = Database(platform.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
 

@@ -45,6 +45,7 @@ def test_one_filing_goes_to_several_departments_and_the_card_follows_the_registr
     assert states_of(taken_back.json())["newborn-social-card"] == "withdrawn"
 
 
+@pytest.mark.no_retry
 def test_what_is_wrong_with_it_is_said(people, filed):
     number = filed(str(uuid.uuid4())).json()["number"]
     client = people.sign_in("citizen")

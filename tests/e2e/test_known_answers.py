@@ -5,6 +5,8 @@ from __future__ import annotations
 
 from contextlib import closing
 
+import pytest
+
 from cli.demo import PASSWORD
 from cli.oidc import sign_in
 from services.identity.demo import ACCOUNTS
@@ -43,6 +45,7 @@ def test_a_draft_begins_with_what_is_known_and_says_from_where(people, person) -
     citizen.delete(address).raise_for_status()
 
 
+@pytest.mark.no_retry
 def test_another_organisations_program_gets_no_number(platform) -> None:
     with closing(sign_in(platform.environment["ONEHALL_BASE_URL"], RP_TEST, CITIZEN, PASSWORD)) as citizen:
         known = citizen.get(KNOWN).raise_for_status().json()
