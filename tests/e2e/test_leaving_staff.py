@@ -1,10 +1,12 @@
-"""People leave a large office. Minutes later they are out, and colleagues can take their cases."""
+"""People leave an office. The next read of its staff list signs them out, and colleagues can take their cases.
+
+`unit/test_polling.py` checks that this read is due within five minutes.
+"""
 
 from __future__ import annotations
 
 import secrets
 import threading
-import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -25,11 +27,9 @@ from services.identity import demo_logins as demo
 from services.identity.notices.office_times import EVERY
 from tests.people import APP, People
 from tests.processes import wait_until
+from tests.variants import long
 
 pytestmark = pytest.mark.slow
-
-STAFF, LEAVING = 5_000, 50
-FIVE_MINUTES = 300.0
 
 ADD = """
     WITH people AS (
@@ -57,13 +57,13 @@ def databases(platform: Platform) -> Iterator[dict[str, Database]]:
 
 
 class Office:
-    """An office with 5,000 officers who sign in here with its messenger. The first 50 are about to leave."""
+    """An office whose officers sign in here with its messenger. The first of them are about to leave."""
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, staff: int, leaving: int) -> None:
         self.upstream = f"office-{secrets.token_hex(4)}"
         self.name = f"{self.upstream}-"
-        self.leaving = [f"{self.name}{number}" for number in range(1, LEAVING + 1)]
-        self.people = {f"{self.name}{number}": Colleague("王芳", (2,)) for number in range(1, STAFF + 1)}
+        self.leaving = [f"{self.name}{number}" for number in range(1, leaving + 1)]
+        self.people = {f"{self.name}{number}": Colleague("王芳", (2,)) for number in range(1, staff + 1)}
         self.server = logins.make_server("127.0.0.1", 0, [wecom.Wecom(self.people)])
         self._database = database
         threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
@@ -74,9 +74,11 @@ class Office:
             return found.scalar() if found.returns_rows else None
 
 
-@pytest.fixture
-def office(databases: dict[str, Database], onehall: Callable[..., str], tmp_path: Path) -> Iterator[Office]:
-    office = Office(databases["identity"])
+@pytest.fixture(params=[pytest.param((20, 2), id="2 of 20"), long((5_000, 50), id="50 of 5,000")])
+def office(
+    request: pytest.FixtureRequest, databases: dict[str, Database], onehall: Callable[..., str], tmp_path: Path
+) -> Iterator[Office]:
+    office = Office(databases["identity"], *request.param)
     address = f"http://127.0.0.1:{office.server.server_port}"
     settings = {"corp_id": demo.CORP_ID, "agent_id": demo.AGENT_ID, "secret": demo.SECRET, "api": address}
     given = [f"{name}={value}" for name, value in (settings | {"contacts_secret": demo.CONTACTS_SECRET}).items()]
@@ -93,10 +95,11 @@ def office(databases: dict[str, Database], onehall: Callable[..., str], tmp_path
     office.say(REMOVE, name=office.name, leaving=office.leaving)
 
 
-def test_of_five_thousand_staff_fifty_leave_and_their_cases_are_free(
+@pytest.mark.no_retry
+def test_staff_who_leave_are_signed_out_and_their_cases_are_free(
     issuer: str, people: People, office: Office, databases: dict[str, Database]
 ) -> None:
-    office.say(ADD, name=office.name, upstream=office.upstream, staff=STAFF)
+    office.say(ADD, name=office.name, upstream=office.upstream, staff=len(office.people))
     numbers = [people.file().raise_for_status().json()["number"] for _ in office.leaving]
 
     def begin_work(username: str, number: str) -> None:
@@ -115,11 +118,9 @@ def test_of_five_thousand_staff_fifty_leave_and_their_cases_are_free(
             taken = text("SELECT count(*) FROM cases WHERE assignee = ANY(:leaving)")
             return int(session.execute(taken, {"leaving": office.leaving}).scalar_one())
 
-    assert (count_sessions(), count_taken()) == (LEAVING, LEAVING)
+    assert count_sessions() == count_taken() == len(office.leaving)
     for subject in office.leaving:
         del office.people[subject]
-    # the list was read a moment ago at worst, and then the next look at it is this far away
+    # make the next read of the list due
     office.say("UPDATE offices SET read_at = now() - :every", every=EVERY)
-    began = time.monotonic()
-    wait_until("they are out", lambda: count_sessions() + count_taken() == 0, FIVE_MINUTES - EVERY.total_seconds())
-    assert time.monotonic() - began + EVERY.total_seconds() < FIVE_MINUTES
+    wait_until("they are out", lambda: count_sessions() + count_taken() == 0)
