@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import io
 import re
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 import httpx2
 import pytest
 from pypdf import PdfReader
 
-from cli.demo import ITEM, PASSWORD
+from cli.demo import ITEM
 from services.identity.demo import PARTICULARS
+from tests.page_client import browsing
 from tests.processes import wait_until
 
 pytestmark = pytest.mark.slow
@@ -32,16 +31,6 @@ def base(platform):
     return platform.environment["ONEHALL_BASE_URL"]
 
 
-@contextmanager
-def browsing(base: str, username: str, start: str) -> Iterator[httpx2.Client]:
-    headers = {"Accept": "text/html", "Accept-Language": "en"}
-    with httpx2.Client(base_url=base, headers=headers, follow_redirects=True, timeout=30) as browser:
-        browser.cookies.set("onehall_language", "en")
-        login = browser.get(start)
-        browser.post(str(login.url), data={"username": username, "password": PASSWORD}).raise_for_status()
-        yield browser
-
-
 def letter_about(people, number: str) -> dict[str, str] | None:
     sent = people.sign_in("citizen2").get("/api/v1/deliveries", params={"case": number}).raise_for_status().json()
     return next((each for each in sent["items"] if each["channel"] == "letter"), None)
@@ -57,13 +46,10 @@ def test_a_letter_goes_where_a_clerk_has_noted_and_is_printed_and_posted(base, p
     assert "letter" in chosen["offered"]
     by_letter = {"locale": "en", "channels": ["inbox", "mail"], "topics": {"progress": ["letter"]}}
     citizen.put("/api/v1/preferences", json=by_letter).raise_for_status()
-    try:
-        number = people.file("citizen2", ITEM).json()["number"]
-        wait_until("the letter waits for its printing", lambda: is_at(people, number, "printing"))
-        with browsing(base, "officer", f"/login/start?next={HERE}") as officer:
-            print_and_post(people, officer, number)
-    finally:
-        citizen.put("/api/v1/preferences", json=by_letter | {"topics": chosen["topics"]}).raise_for_status()
+    number = people.file("citizen2", ITEM).json()["number"]
+    wait_until("the letter waits for its printing", lambda: is_at(people, number, "printing"))
+    with browsing(base, "officer", f"/login/start?next={HERE}") as officer:
+        print_and_post(people, officer, number)
 
 
 def is_at(people, number: str, reason: str) -> bool:

@@ -15,8 +15,6 @@ from tests.people import People
 pytestmark = pytest.mark.slow
 
 say = CATALOGUES["en"]
-SECONDS = 60
-"""How many seconds to wait for the end of the events. This is longer than the gateway remembers a session."""
 
 
 def is_news(message: Any) -> bool:
@@ -51,7 +49,7 @@ def test_a_stream_ends_with_its_session(browser: Browser, base: str, people: Peo
         open_signed_in(page, "/login/start")
         cookies = {str(each.get("name")): str(each.get("value")) for each in page.context.cookies()}
         address = f"{base}/cases/{number}/news?seen=1"
-        with httpx2.stream("GET", address, cookies=cookies, timeout=SECONDS) as stream:
+        with httpx2.stream("GET", address, cookies=cookies) as stream:
             lines = stream.iter_lines()
             assert next(lines) == ":"
             press(page, "sign-out.button")

@@ -18,10 +18,10 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     require_for_everybody,
     sign_in_unseen,
     visiting,
-    ways,
     words_of,
 )
 from tests.people import People
+from tests.variants import ways, ways_with_and_without_scripts, with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -64,7 +64,7 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
         follow(officer.locator(".oh-next button"))
         pages, clicks, typed = 1, 0, 0
         for number, decision in zip(numbers, wanted, strict=True):
-            assert f"/cases/{number}" in officer.url
+            expect(officer).to_have_url(re.compile(f"/cases/{number}"))
             if decision == "refused":
                 decide(officer, "accept_and_refuse")
                 pages, clicks = pages + 1, clicks + 1
@@ -84,7 +84,7 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
                     words_of(officer).office_word("event", f"case.{decision}")
                 )
         assert (pages, clicks, typed) == (11, 11, 7)
-        assert officer.url == f"{base}/work"
+        expect(officer).to_have_url(f"{base}/work")
     for number, decision in zip(numbers, wanted, strict=True):
         assert f"case.{decision}" in [entry["event"] for entry in people.history(number)]
 
@@ -93,7 +93,7 @@ def decide(officer: Page, action: str) -> None:
     follow(officer.locator(f"button[name=next][value={action}]"))
 
 
-@ways
+@ways_with_and_without_scripts
 def test_papers_are_turned_and_made_larger_where_they_stand(browser, base, people, language, scripts):  # noqa: F811
     number = file_case(people, pages=3)
     with visiting(browser, base, language, scripts=scripts) as officer:
@@ -133,7 +133,7 @@ def test_a_wrong_answer_is_asked_for_where_it_stands(browser, base, people, lang
         # also go back to the list that the officer came from, which is one click away
         if "/cases/" in officer.url:
             follow(officer.locator(".govuk-back-link"))
-        assert officer.url == f"{base}/work?shown=unassigned"
+        expect(officer).to_have_url(f"{base}/work?shown=unassigned")
     asked = people.history(number)[-1]
     assert asked["event"] == "case.correction-requested"
     assert list(asked["details"]["missing"][0]) == ["field"]
@@ -147,7 +147,7 @@ def test_keys_lead_to_the_buttons_and_press_none(browser, base, people):  # noqa
         for key, value in (("a", "accept_and_approve"), ("c", "request_correction")):
             officer.keyboard.press(key)
             expect(officer.locator(f"button[value={value}]")).to_be_focused()
-        assert officer.locator("button[value=accept_and_refuse][data-key]").count() == 0
+        expect(officer.locator("button[value=accept_and_refuse][data-key]")).to_have_count(0)
         officer.keyboard.press("n")
         officer.keyboard.type("ac")
         expect(officer.locator("#note")).to_have_value("ac")
@@ -158,7 +158,7 @@ def test_keys_lead_to_the_buttons_and_press_none(browser, base, people):  # noqa
     assert re.fullmatch(r"\d{18}", number)
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_a_standard_text_goes_into_the_note(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=scripts) as officer:

@@ -13,6 +13,7 @@ from tests.e2e.test_pages import (
     expect_history,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     say,
     send,
@@ -74,16 +75,14 @@ def read_news(page):
 def test_one_case_goes_through_app_web_phone_and_hall(browser, base, phone, people):
     begin_without_network(phone)
     with visiting(browser, base) as web, visiting(browser, base) as desk:
-        web.goto("/login/start?next=/cases")
-        sign_in(web, CITIZEN)
+        open_signed_in(web, "/login/start?next=/cases", CITIZEN)
         follow(web.locator("a[href^='/drafts/']").first)
         answer(web, people.example(CARD) | {"holder_name": CHILD})
         expect(web.locator("form#application")).to_contain_text(CHILD)
         send(web)
         number = web.locator(".oh-number").first.inner_text()
 
-        desk.goto("/login/start?next=/work")
-        sign_in(desk, OFFICER)
+        open_signed_in(desk, "/login/start?next=/work", OFFICER)
         act(desk, number, "request_correction", note="The child's name as on the birth certificate")
 
         phone.goto("/app/")
@@ -97,8 +96,7 @@ def test_one_case_goes_through_app_web_phone_and_hall(browser, base, phone, peop
         read_news(phone)
         expect(phone.locator("main")).to_contain_text(say("next.result-paper", name="Social security card"))
         with visiting(browser, base) as counter:
-            counter.goto("/login/start?next=/work")
-            sign_in(counter, CLERK)
+            open_signed_in(counter, "/login/start?next=/work", CLERK)
             act(counter, number, "deliver")
         read_news(phone)
         # the page mentions the decision, but not the closing, which says the same

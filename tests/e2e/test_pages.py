@@ -1,5 +1,6 @@
 """The pages in a browser: a citizen's story with and without scripts, consent, and every page in every language."""
 
+import re
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from http import HTTPStatus
@@ -7,33 +8,24 @@ from io import BytesIO
 from urllib.parse import urlsplit
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 from pypdf import PdfReader
 
 from cli.demo import ITEM, PASSWORD
 from gateway.languages import CATALOGUES, LANGUAGES, Catalogue
-from tests.accessibility import NARROW, PHONE, WIDE, require_for_everybody  # noqa: F401
+from tests import accessibility
+from tests.accessibility import NARROW, PHONE, WIDE, require_fitting, require_for_everybody  # noqa: F401 (for others)
 from tests.browsers import CHROMIUM, SHARED
+from tests.debian_servers import free_port
 from tests.e2e.test_sign_in import RP_TEST, authorization_url
+from tests.page_client import browsing, send_password, text_of
 from tests.processes import SLOW, wait_until
-from tests.variants import ways  # noqa: F401
+from tests.variants import also_in_full, languages, long, with_and_without_scripts, with_scripts
 
 AS_PAGE = {"Accept": "text/html"}
 QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36"
 """The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
 once: `test_first_moment.py` has browsers for which a page must be visible first."""
-CHECK = """async colours => ({
-    language: document.documentElement.lang,
-    width: document.documentElement.scrollWidth,
-    // what axe found to be right is long, and costs more to hand over than to find
-    violations: (await axe.run({
-        resultTypes: ["violations"],
-        preload: false,
-        // they are the same in every language, and take longest
-        rules: {"color-contrast": {enabled: colours}},
-    })).violations,
-})"""
 
 needs_chromium = pytest.mark.skipif(not CHROMIUM.exists(), reason=f"there is no {CHROMIUM}")
 pytestmark = needs_chromium
@@ -192,7 +184,7 @@ def file_case(page: Page, form: dict[str, str]) -> str:
     """File a case with the pages, and return its number."""
     begin(page)
     submit(page, form)
-    assert page.get_by_role("status").inner_text().startswith(say("case.submitted-banner"))
+    expect(page.get_by_role("status")).to_contain_text(say("case.submitted-banner"))
     return page.locator(".oh-number").first.inner_text()
 
 
@@ -203,7 +195,7 @@ def expect_history(page: Page, *events: str, words: str = "happened") -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_and_without_scripts
 def test_a_citizens_story(browser, base, people, scripts):
     form = people.example(ITEM)
     with visiting(browser, base, scripts=scripts) as page:
@@ -216,10 +208,10 @@ def test_a_citizens_story(browser, base, people, scripts):
         fill_in(page, form | {"id_number": "110105194912310021", "full_name": "", "ground": "home"})
         press(page, "filing.continue")
         links = page.get_by_role("alert").get_by_role("link")
-        assert links.count() == 2
+        expect(links).to_have_count(2)
         links.filter(has_text=say("rule.format.id_number")).click()
-        assert page.url.endswith("#id_number")
-        assert page.locator("#id_number").input_value() == "110105194912310021"
+        expect(page).to_have_url(re.compile("#id_number$"))
+        expect(page.locator("#id_number")).to_have_value("110105194912310021")
         open_answers(page)
         fill_in(page, form | {"ground": "home"})
         press(page, "draft.save")
@@ -227,8 +219,7 @@ def test_a_citizens_story(browser, base, people, scripts):
         press(page, "filing.back")
         open_answers(page)
         page.locator(f'[name="ground"][value="{form["ground"]}"]').check()
-        asked_at_once = page.locator("#employer_or_school").is_visible()
-        assert asked_at_once == scripts
+        expect(page.locator("#employer_or_school")).to_be_visible(visible=scripts)
         answer(page, form)
         row = page.locator(".oh-answer", has_text=form["current_address"])
         row.locator("summary").click()
@@ -243,8 +234,8 @@ def test_a_citizens_story(browser, base, people, scripts):
         people.act("clerk", number, "request_correction", note="A newer proof of address").raise_for_status()
         page.goto(f"/cases/{number}")
         follow(page.get_by_role("button", name=say("next.correct")))
-        assert "A newer proof of address" in page.locator(".govuk-inset-text").inner_text()
-        assert page.locator("#full_name").input_value() == form["full_name"]
+        expect(page.locator(".govuk-inset-text")).to_contain_text("A newer proof of address")
+        expect(page.locator("#full_name")).to_have_value(form["full_name"])
         page.locator("#current_address").fill("思源大道3号")
         press(page, "correct.submit")
         expect_history(page, "case.corrected", "case.correction-requested", "case.submitted")
@@ -253,17 +244,17 @@ def test_a_citizens_story(browser, base, people, scripts):
         page.goto(f"/cases/{number}")
         follow(page.get_by_role("button", name=say("rating.link")))
         press(page, "rating.submit")
-        assert page.get_by_role("alert").get_by_role("link").inner_text() == say("rating.score-needed")
+        expect(page.get_by_role("alert").get_by_role("link")).to_have_text(say("rating.score-needed"))
         page.get_by_text(say("score.5"), exact=True).click()
         page.locator("#comment").fill("Quick\nand kind")
         press(page, "rating.submit")
         follow(page.get_by_role("link", name=say("rating.back")))
-        assert "Quick" in page.locator("#rating").inner_text()
-        assert page.get_by_role("link", name=say("rating.link")).count() == 0
+        expect(page.locator("#rating")).to_contain_text("Quick")
+        expect(page.get_by_role("link", name=say("rating.link"))).to_have_count(0)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_a_citizen_withdraws_and_reads_about_it(browser, base, people, scripts):
     with visiting(browser, base, scripts=scripts) as page:
         sign_in_unseen(page, "citizen2")
@@ -271,7 +262,7 @@ def test_a_citizen_withdraws_and_reads_about_it(browser, base, people, scripts):
         press(page, "action.withdraw")
         press(page, "sure.withdraw-button")
         expect_history(page, "case.withdrawn", "case.submitted")
-        assert page.get_by_role("button", name=say("action.withdraw")).count() == 0
+        expect(page.get_by_role("button", name=say("action.withdraw"))).to_have_count(0)
 
         def find_messages():
             page.goto("/inbox")
@@ -279,10 +270,10 @@ def test_a_citizen_withdraws_and_reads_about_it(browser, base, people, scripts):
             return about if about.count() and about.locator("h3").count() else None
 
         thread = wait_until("the inbox tells that it was submitted and withdrawn", find_messages)
-        assert thread.count() == 1, "each case has one thread"
-        assert number not in thread.locator("h2").inner_text()
+        expect(thread, "each case has one thread").to_have_count(1)
+        expect(thread.locator("h2")).not_to_contain_text(number)
         follow(thread.get_by_role("link"))
-        assert page.url == f"{base}/cases/{number}"
+        expect(page).to_have_url(f"{base}/cases/{number}")
 
         press(page, "sign-out.button")
         page.goto("/cases")
@@ -313,23 +304,23 @@ def test_a_wrong_password_says_the_same_for_everybody(browser, base):
             # an address with a parameter that only this sign-in has
             page.goto("/login?next=%2Fcases")
             sign_in(page, username, "wrong")
-            assert page.get_by_role("alert").get_by_role("link").inner_text() == say("sign-in.refused")
+            expect(page.get_by_role("alert").get_by_role("link")).to_have_text(say("sign-in.refused"))
             said.append(page.content().replace(f'value="{username}"', ""))
     assert said[0] == said[1]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_a_password_is_seen_until_it_is_sent(browser, base, language):
     words = CATALOGUES[language]
     with visiting(browser, base, language) as page:
         page.goto("/login/start")
         field = page.locator("#password")
         field.fill("blauer Regenschirm")
-        assert field.get_attribute("type") == "password"
+        expect(field).to_have_attribute("type", "password")
         page.get_by_role("button", name=f"{words('password.show')}: {words('sign-in.password')}").press("Enter")
-        assert field.get_attribute("type") == "text"
-        assert field.input_value() == "blauer Regenschirm"
+        expect(field).to_have_attribute("type", "text")
+        expect(field).to_have_value("blauer Regenschirm")
         page.evaluate(
             "document.forms['sign-in'].addEventListener('submit', () => {"
             " sessionStorage.setItem('sent', document.querySelector('#password').type) })"
@@ -340,22 +331,17 @@ def test_a_password_is_seen_until_it_is_sent(browser, base, language):
         assert page.evaluate("sessionStorage.getItem('sent')") == "password"
 
 
-def test_who_signs_in_as_somebody_else_leaves_no_session_behind(browser, base):
-    with visiting(browser, base) as page, visiting(browser, base) as elsewhere:
-        page.goto("/login/start")
-        sign_in(page)
-        elsewhere.context.add_cookies(page.context.cookies())
-        elsewhere.goto("/cases")
-        assert elsewhere.locator(".oh-account").inner_text().startswith("陈晓明")
-        page.goto("/login")
-        sign_in(page, "citizen2")
-        assert page.locator(".oh-account").inner_text().startswith("林雨桐")
-        elsewhere.goto("/cases")
-        assert elsewhere.locator("#password").count() == 1
+@pytest.mark.no_retry
+def test_who_signs_in_as_somebody_else_leaves_no_session_behind(base):
+    with browsing(base, "citizen") as here, browsing(base) as elsewhere:
+        elsewhere.cookies = here.cookies
+        assert "陈晓明" in text_of(elsewhere.get("/cases"))
+        assert "林雨桐" in text_of(send_password(here, "/login", "citizen2"))
+        assert elsewhere.get("/cases").url.path == "/login"
 
 
 @pytest.fixture(scope="module")
-def cases(people) -> dict[str, str]:
+def cases(people) -> Iterator[dict[str, str]]:
     """The numbers of cases in different states, by name, one for each kind of page. Also the ids of other things that
     have pages."""
     numbers = {name: people.file().json()["number"] for name in ("open", "correctable", "closed", "rated")}
@@ -366,7 +352,10 @@ def cases(people) -> dict[str, str]:
     wait_until("the case can be rated", lambda: people.rate(numbers["rated"]).is_success)
     begun = people.sign_in("citizen").post("/api/v1/drafts", json={"item": ITEM, "form": {}}).raise_for_status()
     more = {"draft": begun.json()["id"], "subscription": subscribe(people), "webhook": subscribe_by_webhook(people)}
-    return numbers | more | complain(people, numbers["rated"])
+    yield numbers | more | complain(people, numbers["rated"])
+    # the platform would go on filling the queue and calling the webhook during all later tests
+    for name in (more["subscription"], more["webhook"]):
+        people.sign_in("officer").delete(f"/api/v1/subscriptions/{name}").raise_for_status()
 
 
 def complain(people, number) -> dict[str, str]:
@@ -393,8 +382,10 @@ def subscribe(people) -> str:
 def subscribe_by_webhook(people) -> str:
     """Make a subscription by webhook. Return its name when the platform has found that the endpoint does not exist."""
     officer, name = people.sign_in("officer"), "webhook"
-    body = {"name": name, "delivery": "webhook", "url": "https://127.0.0.1:1024/", "start": "beginning"}
+    body = {"name": name, "delivery": "webhook", "url": f"https://127.0.0.1:{free_port()}/"}
     officer.post("/api/v1/subscriptions", json=body).raise_for_status()
+    wait_until("it is active", lambda: officer.get(f"/api/v1/subscriptions/{name}").json()["status"] == "active")
+    people.file().raise_for_status()
     attempts = f"/api/v1/subscriptions/{name}/attempts"
     wait_until("an attempt has failed", lambda: officer.get(attempts).raise_for_status().json()["items"])
     return name
@@ -406,7 +397,6 @@ def signed_in(browser, base) -> Iterator[dict[str, Page]]:
     with ExitStack() as open_pages:
         pages = {who: open_pages.enter_context(visiting(browser, base)) for who in READERS}
         for who, page in pages.items():
-            page.add_init_script(AXE_SCRIPT)
             if who != "nobody":
                 sign_in_unseen(page, who)
         yield pages
@@ -504,8 +494,23 @@ REFUSED = {
 address."""
 
 
+in_english = pytest.mark.parametrize("language", ["en", *(long(tag, id=f"{tag}-full") for tag in LANGUAGES)])
+"""CI runs axe in English, because only there does it check the colours."""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("name", PAGES)
+def test_a_page_fits_in_chinese(signed_in, base, cases, name):
+    who, address = PAGES[name]
+    page = signed_in[who]
+    speak(page.context, base, "zh-Hans")
+    page.goto(address.format(**cases))
+    for size in (NARROW, WIDE):
+        require_fitting(page, "zh-Hans", size)
+
+
+@pytest.mark.slow
+@in_english
 @pytest.mark.parametrize("name", PAGES)
 def test_a_page_is_for_everybody(signed_in, base, cases, name, language):
     who, address = PAGES[name]
@@ -516,7 +521,7 @@ def test_a_page_is_for_everybody(signed_in, base, cases, name, language):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", LANGUAGES)
+@in_english
 @pytest.mark.parametrize("name", REFUSED)
 def test_a_page_with_faults_is_for_everybody(signed_in, base, cases, name, language):
     who, address = REFUSED[name]
@@ -524,21 +529,22 @@ def test_a_page_with_faults_is_for_everybody(signed_in, base, cases, name, langu
     speak(page.context, base, language)
     page.goto(address.format(**cases))
     follow(page.locator("main form button").last)
-    assert page.get_by_role("alert").get_by_role("link").count()
+    expect(page.get_by_role("alert").get_by_role("link").first).to_be_visible()
     require_for_everybody(page, language)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", LANGUAGES)
+@in_english
 def test_the_consent_page_is_for_everybody(signed_in, base, language):
     page = signed_in["citizen"]
     speak(page.context, base, language)
     page.goto(authorization_url(base, RP_TEST, scope="openid profile email cases offline_access", prompt="consent"))
-    assert page.locator("button[name=decision]").count() == 2
+    expect(page.locator("button[name=decision]")).to_have_count(2)
     require_for_everybody(page, language)
 
 
 @pytest.mark.slow
+@also_in_full
 def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, people):
     """People type the code of a case or a document once. The links to other languages must keep it, although it is in
     no address."""
@@ -549,22 +555,23 @@ def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, peopl
         "/verify": {"code": result["code"]},
     }
     with visiting(browser, base) as page:
-        page.add_init_script(AXE_SCRIPT)
         for address, form in typed.items():
             page.goto(f"{address}?lang=en")
             fill_in(page, form)
             follow(page.locator("main form button"))
-            shown = page.locator("main .govuk-summary-list__row, main time").count()
-            assert shown
+            rows = page.locator("main .govuk-summary-list__row, main time")
+            expect(rows).not_to_have_count(0)
+            shown = rows.count()
             for language in ("zh-Hans", "zh-Hant", "en"):
                 follow(page.get_by_role("button", name=LANGUAGES[language]))
-                assert page.url == f"{base}{address}?lang={language}"
-                assert page.locator("main .govuk-summary-list__row, main time").count() == shown
-                require_for_everybody(page, language)
+                expect(page).to_have_url(f"{base}{address}?lang={language}")
+                expect(rows).to_have_count(shown)
+                if language == "en" or accessibility.is_full:
+                    require_for_everybody(page, language)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
+@with_scripts
 def test_a_printed_case_holds_all_that_its_page_does(browser: Browser, base: str, people, scripts: bool) -> None:
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=scripts) as page:

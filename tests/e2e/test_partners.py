@@ -8,12 +8,11 @@ from collections.abc import Iterator
 
 import httpx2
 import pytest
-from playwright.sync_api import expect
 
 from cli.demo import ITEM, SECRET
 from gateway.languages import CATALOGUES
 from services.identity.demo import ACCOUNTS, PARTICULARS
-from tests.e2e.test_pages import base, browser, needs_chromium, sign_in_unseen, visiting  # noqa: F401
+from tests.page_client import browsing, text_of
 
 CITIZEN = next(account for account in ACCOUNTS if account.username == "citizen")
 say = CATALOGUES["en"]
@@ -36,28 +35,23 @@ def file(bank: httpx2.Client) -> tuple[dict[str, str], str]:
     return bank.post("/api/v1/cases", json=said).raise_for_status().json(), reference
 
 
-@needs_chromium
-def test_the_customer_reads_who_has_filed_and_finds_the_case_by_the_banks_number(browser, base, bank):  # noqa: F811
+def test_the_customer_reads_who_has_filed_and_finds_the_case_by_the_banks_number(issuer, bank):
     filed, reference = file(bank)
-    with visiting(browser, base, "en", scripts=False) as page:
-        sign_in_unseen(page)
-        page.goto(f"/cases?q={reference}")
-        page.locator(f"main a[href$='{filed['number']}']").first.click()
-        expect(page.locator("main")).to_contain_text(say("one-case.by-partner", name="City Bank"))
-        expect(page.locator("body")).to_contain_text(reference)
-        expect(page.get_by_role("button", name=say.word("action", "withdraw"))).to_be_visible()
+    case = f"/cases/{filed['number']}"
+    with browsing(issuer, "citizen") as customer:
+        assert f'href="{case}"' in text_of(customer.get("/cases", params={"q": reference}))
+        page = text_of(customer.get(case))
+    assert say("one-case.by-partner", name="City Bank") in page
+    assert reference in page
+    assert say.word("action", "withdraw") in page
 
 
-@needs_chromium
-def test_an_officer_finds_the_case_by_the_banks_number(browser, base, bank):  # noqa: F811
+def test_an_officer_finds_the_case_by_the_banks_number(issuer, bank):
     filed, reference = file(bank)
-    with visiting(browser, base, "en", scripts=False) as page:
-        sign_in_unseen(page, "officer")
-        page.goto("/work/person")
-        page.locator("#id_number").fill(reference.lower().replace("-", " "))
-        page.get_by_role("button", name=say("person-cases.search")).click()
-        expect(page.locator("main")).to_contain_text(say("case.by-partner", name="City Bank"))
-        assert page.url.endswith(f"/cases/{filed['number']}")
+    with browsing(issuer, "officer") as officer:
+        found = officer.post("/work/person", data={"id_number": reference.lower().replace("-", " ")})
+    assert found.url.path == f"/cases/{filed['number']}"
+    assert say("case.by-partner", name="City Bank") in text_of(found)
 
 
 def test_the_link_on_the_receipt_opens_the_progress_and_nothing_else(bank):

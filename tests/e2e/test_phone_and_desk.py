@@ -18,10 +18,10 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     open_signed_in,
     require_for_everybody,
     visiting,
-    ways,
     words_of,
 )
 from tests.e2e.test_worklist import working
+from tests.variants import long, ways, ways_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -56,7 +56,7 @@ def test_what_can_be_done_now_is_on_top_and_what_was_done_has_a_list(browser, ba
             require_for_everybody(officer, language)
 
 
-@ways
+@ways_without_scripts
 def test_who_calls_is_answered_after_one_number_was_typed(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     with working(browser, base, "officer", language, scripts=scripts) as officer:
@@ -81,8 +81,11 @@ def test_a_clerk_answers_the_phone_from_the_first_page_of_the_counter(browser, b
         expect(clerk.locator("h1")).to_have_text(words_of(clerk)("cases-filter.of-department"))
 
 
-@pytest.mark.parametrize("size", [HALF_A_SCREEN, PHONE], ids=["half a screen", "phone"])
-@pytest.mark.parametrize("text", ["usual", "large"])
+@pytest.mark.parametrize(
+    ("size", "text"),
+    [(HALF_A_SCREEN, "usual"), (PHONE, "large"), long(HALF_A_SCREEN, "large"), long(PHONE, "usual")],
+    ids=lambda value: value["width"] if isinstance(value, dict) else value,
+)
 def test_the_buttons_that_decide_a_case_are_always_in_view(browser, base, people, size, text):  # noqa: F811
     number = file_case(people, PAPERS, pages=2)
     with working(browser, base, OFFICER) as officer:

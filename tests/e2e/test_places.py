@@ -1,11 +1,12 @@
 """A citizen at the kiosk and at the counter, in browsers without scripts, and these pages in every language."""
 
+import html
+
+import httpx2
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from cli.demo import ITEM
-from gateway.languages import LANGUAGES
 from services.identity.demo import PARTICULARS
 from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     answer,
@@ -19,10 +20,11 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     require_for_everybody,
     say,
     sign_in,
-    speak,
     visiting,
 )
+from tests.page_client import browsing, send_password
 from tests.processes import wait_until
+from tests.variants import languages
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -48,8 +50,7 @@ def test_a_phone_lets_a_citizen_in_at_the_kiosk(browser, base):  # noqa: F811
 
 def test_a_clerk_files_for_the_citizen_at_the_counter(browser, base, people):  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
-        page.goto("/hall/")
-        sign_in(page, "clerk")
+        open_signed_in(page, "/hall/", "clerk")
         page.locator("#id_number").fill(str(PARTICULARS["citizen"].id_number))
         follow(page.locator("form[action='/hall/visits'] button"))
         page.goto(f"/hall/visit/items/{ITEM}/apply")
@@ -77,18 +78,17 @@ def test_a_clerk_files_for_the_citizen_at_the_counter(browser, base, people):  #
     wait_until("the citizen reads in the access log who spoke for them", is_logged)
 
 
-def test_who_is_no_clerk_is_sent_away(browser, base):  # noqa: F811
-    with visiting(browser, base, scripts=False) as page:
-        page.goto("/hall/")
-        sign_in(page, "citizen2")
-        expect(page.locator("h1")).to_have_text(say("problem.not-permitted.title"))
+@pytest.mark.no_retry
+def test_who_is_no_clerk_is_sent_away(base):  # noqa: F811
+    with browsing(base) as citizen:
+        refused = send_password(citizen, "/hall/", "citizen2")
+    assert refused.status_code == httpx2.codes.FORBIDDEN
+    assert say("problem.not-permitted.title") in html.unescape(refused.text)
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
     with visiting(browser, base, language) as kiosk, visiting(browser, base, language) as hall:
-        for page in (kiosk, hall):
-            page.add_init_script(AXE_SCRIPT)
         kiosk.goto("/kiosk/sign-in")
         press(kiosk, "kiosk.by-qr")
         # the page loads itself again after five seconds, which would end the check. With this answer it stays

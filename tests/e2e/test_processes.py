@@ -125,7 +125,7 @@ def _connected(platform, service):
 
 def test_the_door_describes_the_api_and_the_events(platform):
     base = platform.environment["ONEHALL_BASE_URL"]
-    assert "/api/v1/cases" in httpx2.get(f"{base}/api/openapi.json", timeout=60).json()["paths"]
+    assert "/api/v1/cases" in httpx2.get(f"{base}/api/openapi.json").json()["paths"]
     events = httpx2.get(f"{base}/api/asyncapi.json").json()
     assert "case.submitted" in events["channels"]
     token = events["components"]["securitySchemes"]["token"]

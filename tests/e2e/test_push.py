@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from gateway.languages import CATALOGUES
-from tests.e2e.test_pages import base, browser, needs_chromium, press, sign_in, visiting
+from tests.e2e.test_pages import base, browser, needs_chromium, open_signed_in, press, visiting
 from tests.processes import wait_until
 from tests.push_service import SETTINGS, PushService
 
@@ -46,8 +46,7 @@ def service(webhook_ca) -> Iterator[PushService]:
 def test_a_person_is_told_on_their_device_until_they_sign_out_there(people, base, browser, service):
     with visiting(browser, base) as page:
         set_up(page, service.add_browser("phone").subscription)
-        page.goto("/inbox/browsers")
-        sign_in(page, "citizen2")
+        open_signed_in(page, "/inbox/browsers", "citizen2")
         press(page, "push.start")
         expect(page.get_by_text(say("push.on"))).to_be_visible()
 
@@ -67,8 +66,7 @@ def test_a_person_is_told_on_their_device_until_they_sign_out_there(people, base
         assert shown == [notice["title"], notice["link"]]
 
         press(page, "sign-out.button")
-        page.goto("/inbox/browsers")
-        sign_in(page, "citizen2")
+        open_signed_in(page, "/inbox/browsers", "citizen2")
         expect(page.get_by_role("button", name=say("push.start"))).to_be_visible()
         expect(page.get_by_text(say("push.others"))).to_have_count(0)
 
@@ -77,14 +75,12 @@ def test_a_person_is_told_on_their_device_until_they_sign_out_there(people, base
 def test_who_has_blocked_notices_is_told_so(base, browser):
     with visiting(browser, base) as page:
         set_up(page, None, permission="denied")
-        page.goto("/inbox/browsers")
-        sign_in(page)
+        open_signed_in(page, "/inbox/browsers")
         expect(page.get_by_text(say("push.denied"))).to_be_visible()
         expect(page.get_by_role("button", name=say("push.start"))).to_be_hidden()
 
 
 def test_without_scripts_nothing_is_offered(base, browser):
     with visiting(browser, base, scripts=False) as page:
-        page.goto("/inbox/browsers")
-        sign_in(page)
+        open_signed_in(page, "/inbox/browsers")
         expect(page.get_by_role("button", name=say("push.start"))).to_be_hidden()

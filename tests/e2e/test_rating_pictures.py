@@ -19,6 +19,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     visiting,
     words_of,
 )
+from tests.variants import long, with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -38,8 +39,17 @@ def sizes_of_pictures(page, within):
     return [Image.open(io.BytesIO(answer.body())).size for answer in answers]
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
-@pytest.mark.parametrize(("score", "rated"), [("5", "rating"), ("1", "rating"), ("4", "encounters/1/rating")])
+@pytest.mark.parametrize(
+    ("score", "rated", "scripts"),
+    [
+        ("1", "rating", False),
+        ("4", "encounters/1/rating", True),
+        long("1", "rating", True),
+        long("4", "encounters/1/rating", False),
+        long("5", "rating", False),
+        long("5", "rating", True),
+    ],
+)
 def test_pictures_of_any_rating_reach_the_department(browser, base, people, scripts, score, rated):  # noqa: F811
     number = people.file().json()["number"]
     people.close(number)
@@ -50,7 +60,7 @@ def test_pictures_of_any_rating_reach_the_department(browser, base, people, scri
         press(page, "rating.submit")
         # the score is missing, so the form comes back. The pictures were saved, because a browser does not send them
         # again
-        assert page.locator("input[name=picture]:checked").count() == 2
+        expect(page.locator("input[name=picture]:checked")).to_have_count(2)
         page.get_by_text(say(f"score.{score}"), exact=True).click()
         press(page, "rating.submit")
         page.goto(f"/cases/{number}/encounters")
@@ -62,7 +72,7 @@ def test_pictures_of_any_rating_reach_the_department(browser, base, people, scri
         assert sizes_of_pictures(page, "main") == [SIZE, SIZE]
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_our_own_words_open_the_choice_of_pictures(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     people.close(number)

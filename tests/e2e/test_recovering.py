@@ -8,12 +8,10 @@ import secrets
 from datetime import UTC, datetime
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from chassis.database import Database
 from contracts.actors import Actor
-from gateway.languages import LANGUAGES
 from services.identity import registering
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as persons
@@ -36,6 +34,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
 from tests.id_numbers import new_id_number
 from tests.processes import wait_until
 from tests.sent_mails import mails
+from tests.variants import also_in_full, languages
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -160,10 +159,9 @@ def test_who_forgot_the_password_gets_in_again_and_says_later_that_it_was_not_th
         expect(page.get_by_role("alert")).to_contain_text(say("sign-in.refused"))
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_pages_are_for_everybody(browser, base, platform, language):  # noqa: F811
     with visiting(browser, base, language) as page:
-        page.add_init_script(AXE_SCRIPT)
         for address in (
             "/recover/link/none",
             "/not-me",
@@ -176,10 +174,10 @@ def test_the_pages_are_for_everybody(browser, base, platform, language):  # noqa
             require_for_everybody(page, language)
 
 
+@also_in_full
 def test_the_pages_on_the_way_are_for_everybody(browser, base, platform):  # noqa: F811
     somebody, language = Forgetful(platform), "zh-Hant"
     with visiting(browser, base, language) as page:
-        page.add_init_script(AXE_SCRIPT)
         page.goto("/recover")
         follow(page.locator("form[action='/recover'] button"))
         require_for_everybody(page, language)

@@ -12,9 +12,9 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     require_for_everybody,
     sign_in_unseen,
     visiting,
-    ways,
     words_of,
 )
+from tests.variants import ways
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 

@@ -2,9 +2,12 @@
 
 from http import HTTPStatus
 
+import pytest
+
 WRITING = {"kind": "question", "text": "When does the register of residents open?", "department": "civil-affairs"}
 
 
+@pytest.mark.no_retry
 def test_a_bad_rating_and_a_message_are_work_where_the_officer_is_competent(people):
     number = people.file().json()["number"]
     people.close(number)

@@ -15,16 +15,16 @@ import httpx2
 import pytest
 from authlib.common.security import generate_token
 from authlib.oauth2.rfc7636 import create_s256_code_challenge
-from axe_playwright_python.base import AXE_SCRIPT
 from joserfc import jwt
 from joserfc.jwk import ECKey
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
 from cli.demo import PASSWORD
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.languages import CATALOGUES
 from services.identity.oauth.client_assertion import TYPE
 from tests.e2e.test_pages import browser, needs_chromium, require_for_everybody, visiting  # noqa: F401 - a fixture
 from tests.processes import wait_until
+from tests.variants import languages, with_and_without_scripts
 
 pytestmark = needs_chromium
 
@@ -126,8 +126,8 @@ def sign_in(page: Page, address: str) -> None:
     say = CATALOGUES["zh-Hant"]
     page.context.clear_cookies()
     page.goto(address)
-    assert page.locator("html").get_attribute("lang") == "zh-Hant"
-    assert page.locator("#username").input_value() == "citizen2"
+    expect(page.locator("html")).to_have_attribute("lang", "zh-Hant")
+    expect(page.locator("#username")).to_have_value("citizen2")
     page.locator("#password").fill(PASSWORD)
     page.locator("form:has(#password) button").click()
     page.get_by_role("heading", name=say("consent.title", client="Library of the people")).wait_for()
@@ -138,7 +138,7 @@ HINTS = {"login_hint": "citizen2", "ui_locales": "fr zh-TW en", "prompt": "conse
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_and_without_scripts
 def test_a_person_signs_in_to_a_program_that_registered_itself(browser, base, program, scripts):  # noqa: F811
     verifier, before = generate_token(48), len(program.callback.answers)
     with visiting(browser, base, scripts=scripts) as page:
@@ -166,11 +166,10 @@ def test_a_program_that_pushes_is_answered_nothing_otherwise(base, program):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_page_that_posts_the_answer_is_for_everybody(browser, base, program, language):  # noqa: F811
     hints = {"ui_locales": language, "prompt": "consent"}
     with visiting(browser, base, language) as page:
-        page.add_init_script(AXE_SCRIPT)
         # without this script, the page stays open until the test has checked it
         page.route("**/form-post.js", lambda route: route.abort())
         page.goto(program.push(generate_token(48), **hints))

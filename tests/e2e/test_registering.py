@@ -11,12 +11,10 @@ from datetime import date
 
 import httpx2
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from cli import oidc
-from cli.demo import PASSWORD
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.languages import CATALOGUES
 from tests.e2e.test_codes import _subjects as subjects_of_mails
 from tests.e2e.test_codes import _texts as texts_to
 from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
@@ -24,6 +22,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     require_for_everybody,
     say,
@@ -33,6 +32,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
 )
 from tests.id_numbers import new_id_number
 from tests.processes import wait_until
+from tests.variants import languages
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -139,11 +139,9 @@ def test_who_registers_in_the_middle_of_an_application_is_back_in_it(browser, ba
         expect(page.get_by_role("alert")).to_contain_text(say("sign-in.refused"))
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_pages_are_for_everybody(browser, base, platform, language):  # noqa: F811
     with visiting(browser, base, language) as page, visiting(browser, base, language) as mine:
-        for each in (page, mine):
-            each.add_init_script(AXE_SCRIPT)
         page.goto("/register")
         require_for_everybody(page, language)
         said = begin(page, "phone", "email")
@@ -163,17 +161,14 @@ def test_the_pages_are_for_everybody(browser, base, platform, language):  # noqa
         require_for_everybody(page, language)
         follow(page.locator("a[href^='/account/assurance']"))
         require_for_everybody(page, language)
-        mine.goto("/account/assurance")
-        sign_in(mine, "citizen", PASSWORD)
+        open_signed_in(mine, "/account/assurance")
         mine.wait_for_url("**/account/assurance")
         require_for_everybody(mine, language)
         for address in ("/account/data", "/account/close", "/account-closed"):
             mine.goto(address)
             require_for_everybody(mine, language)
     with visiting(browser, base, language) as hall:
-        hall.add_init_script(AXE_SCRIPT)
-        hall.goto("/hall/")
-        sign_in(hall, "clerk", PASSWORD)
+        open_signed_in(hall, "/hall/", "clerk")
         follow(hall.locator("a[href='/hall/assurance']"))
         require_for_everybody(hall, language)
         hall.locator("#username").fill("nobody-at-all")

@@ -11,6 +11,7 @@ import httpx2
 import psycopg2
 import pytest
 from PIL import Image
+from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
 from onehall.local.platform import Platform
@@ -54,10 +55,10 @@ def test_a_citizen_gets_a_document_that_counts_everywhere(
     number = approved(people)
     with visiting(browser, base, "zh-Hans") as page:
         open_signed_in(page, f"/login/start?next=/cases/{number}/result")
-        assert CATALOGUES["zh-Hans"]("result.seal-awaited") in page.inner_text("main")
+        expect(page.locator("main")).to_contain_text(CATALOGUES["zh-Hans"]("result.seal-awaited"))
         document = sealed(people, number)
         page.reload()
-        assert CATALOGUES["zh-Hans"]("result.seal-sealed") in page.inner_text("main")
+        expect(page.locator("main")).to_contain_text(CATALOGUES["zh-Hans"]("result.seal-sealed"))
         with page.expect_download() as started:
             page.locator('a[href$="language=zh-Hans"]').click()
         assert started.value.path().read_bytes() == document
@@ -85,6 +86,7 @@ def test_a_kiosk_prints_the_sealed_document(browser, base, people: People) -> No
     assert red > 5_000, "the seal is on the paper"
 
 
+@pytest.mark.no_retry
 def test_a_process_that_is_killed_between_the_seal_and_its_record_loses_nothing(
     people: People, platform: Platform, tmp_path
 ) -> None:

@@ -38,7 +38,7 @@ def authorization_url(base, client, **more):
 def test_the_second_client_asks_no_password(base):
     app = Client("app", "http://127.0.0.1:9777/callback")
     web = Client("web", f"{base}/callback")
-    with httpx2.Client(timeout=30) as browser:
+    with httpx2.Client() as browser:
         authorize(browser, authorization_url(base, app), app.redirect_uri, "citizen", "onehall-demo")
         answer = browser.get(authorization_url(base, web))
     assert answer.headers["Location"].startswith(web.redirect_uri)
@@ -47,7 +47,7 @@ def test_the_second_client_asks_no_password(base):
 
 def test_a_client_that_asks_for_a_new_sign_in_gets_one_each_time(base):
     app = Client("app", "http://127.0.0.1:9777/callback")
-    with httpx2.Client(timeout=30) as browser:
+    with httpx2.Client() as browser:
         authorize(browser, authorization_url(base, app), app.redirect_uri, "citizen", "onehall-demo")
         url = authorization_url(base, app, prompt="login", state="one")
         assert "/login" in browser.get(url).headers["Location"], "the existing session is not enough"
@@ -58,7 +58,7 @@ def test_a_client_that_asks_for_a_new_sign_in_gets_one_each_time(base):
 
 
 def test_a_client_that_is_not_ours_asks_consent_and_no_means_no(base):
-    with httpx2.Client(timeout=30) as browser:
+    with httpx2.Client() as browser:
         page = browser.get(
             authorization_url(base, RP_TEST, scope="openid email", prompt="consent"), follow_redirects=True
         )

@@ -16,12 +16,12 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     require_for_everybody,
     sign_in_unseen,
     visiting,
-    ways,
     words_of,
 )
 from tests.e2e.test_registering import new_number
 from tests.processes import wait_until
 from tests.unit.files import PDF
+from tests.variants import ways, ways_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -76,7 +76,7 @@ def test_a_paper_that_was_never_there_is_asked_for_again(browser, base, people):
     assert (case["status"], history(people, number)[-2][0]) == ("correction_requested", "work.documents-undone")
 
 
-@ways
+@ways_without_scripts
 def test_a_file_moves_to_the_right_document(browser, base, people, language, scripts):  # noqa: F811
     citizen = people.sign_in("citizen")
     number = people.file(item="residence-permit").json()["number"]

@@ -1,6 +1,7 @@
 """Every link of the guide for staff leads to a page that its reader may open."""
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
@@ -22,7 +23,7 @@ def test_each_answer_leads_to_its_page(browser, base, username, begins):  # noqa
         follow(page.get_by_role("link", name="Staff guide"))
         answers = page.locator(".oh-card details")
         answers.first.locator("summary").click()
-        assert answers.first.locator("li").first.is_visible()
+        expect(answers.first.locator("li").first).to_be_visible()
         addresses = {each.get_attribute("href") for each in answers.locator("a").all()}
         assert begins in addresses
         assert {address: page.request.get(address).status for address in addresses} == dict.fromkeys(addresses, 200)

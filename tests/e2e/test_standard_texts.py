@@ -8,7 +8,6 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    LANGUAGES,
     base,
     browser,
     follow,
@@ -17,6 +16,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     speak,
 )
 from tests.e2e.test_worklist import working
+from tests.variants import languages, with_scripts, without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -32,7 +32,7 @@ def write(page, title, text):
     follow(page.get_by_role("button", name="Save"))
 
 
-@pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
+@with_scripts
 def test_a_supervisor_adds_changes_and_removes_a_text(browser, base, scripts):  # noqa: F811
     title = f"Lease {uuid.uuid4().hex[:8]}"
     with working(browser, base, "supervisor", scripts=scripts) as page:
@@ -67,7 +67,7 @@ def test_two_supervisors_lose_nothing_of_each_other(browser, base):  # noqa: F81
         expect(second.get_by_text("Take it again, please.")).to_be_visible()
 
 
-@pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
+@without_scripts
 def test_an_officer_answers_with_a_text_in_two_clicks_and_no_typing(browser, base, people, scripts):  # noqa: F811
     said = {"kind": "question", "text": "How far is my application?", "department": "civil-affairs"}
     message = people.sign_in("citizen").post("/api/v1/messages", json=said).raise_for_status().json()["id"]
@@ -81,7 +81,7 @@ def test_an_officer_answers_with_a_text_in_two_clicks_and_no_typing(browser, bas
         expect(page.locator(".oh-timeline").get_by_text(text)).to_be_visible()
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
     with working(browser, base, "supervisor", language) as page:
         speak(page.context, base, language)

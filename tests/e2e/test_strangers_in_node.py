@@ -23,10 +23,15 @@ from tests.debian_servers import free_port
 from tests.node import MODULES
 from tests.processes import SLOW
 from tests.strangers import REDIRECT_URI, Person, play
+from tests.variants import long
 
 GUIDE = Path(__file__).parents[2] / "docs" / "identity.md"
 
 Play = Callable[..., Any]
+
+algorithms = pytest.mark.parametrize(
+    "algorithm", [SIGNING_ALGORITHMS[0], *(long(name) for name in SIGNING_ALGORITHMS[1:])]
+)
 
 
 @pytest.fixture
@@ -49,7 +54,7 @@ def test_openid_client_registers_signs_in_refreshes_and_revokes(given: Play, iss
     assert said["afterRevocation"] == "invalid_grant"
 
 
-@pytest.mark.parametrize("algorithm", SIGNING_ALGORITHMS)
+@algorithms
 def test_openid_client_signs_out_and_hears_of_it(
     issuer: str, registration_token: str, person: Person, algorithm: str
 ) -> None:
@@ -67,7 +72,7 @@ def test_openid_client_signs_out_and_hears_of_it(
     assert "nonce" not in said["payload"]
 
 
-@pytest.mark.parametrize("algorithm", SIGNING_ALGORITHMS)
+@algorithms
 def test_openid_client_pushes_signs_and_binds(given: Play, issuer: str, algorithm: str) -> None:
     said = given("openid_client", "pushesSignsAndBinds", algorithm=algorithm)
     assert said["iss"] == issuer

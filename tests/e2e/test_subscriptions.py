@@ -34,7 +34,7 @@ def client_of(base):
         )
         token = answer.raise_for_status().json()["access_token"]
         headers = {"Authorization": f"Bearer {token}", "Accept-Language": "en"}
-        return httpx2.Client(base_url=base, headers=headers, timeout=30)
+        return httpx2.Client(base_url=base, headers=headers)
 
     return sign_in
 
@@ -46,8 +46,11 @@ def department(client_of):
 
 
 @pytest.fixture
-def name():
-    return f"s-{uuid.uuid4().hex[:12]}"
+def name(department):
+    name = f"s-{uuid.uuid4().hex[:12]}"
+    yield name
+    # a subscription that stays gets a copy of the events of all later tests
+    department.delete(f"{SUBSCRIPTIONS}/{name}")
 
 
 class Heard:
@@ -96,6 +99,7 @@ def is_active(client, name):
     return client.get(f"{SUBSCRIPTIONS}/{name}").raise_for_status().json()["status"] == "active"
 
 
+@pytest.mark.no_retry
 def test_from_the_beginning_comes_all_history_and_then_what_is_new(people, department, subscriber_of, name):
     before = people.file().json()["number"]
     people.act("clerk", before, "accept").raise_for_status()
@@ -135,6 +139,7 @@ def test_from_now_comes_what_passes_the_filter_and_no_history(people, department
     assert heard.events == [(number, "case.accepted", None)]
 
 
+@pytest.mark.no_retry
 def test_another_filter_holds_from_the_answer_on_while_people_file(people, department, subscriber_of, name):
     submitted, accepted = (
         {"types": [type_], "items": ["residence-permit"]} for type_ in ("case.submitted", "case.accepted")
@@ -190,6 +195,7 @@ def reading_once(subscriber):
     yield
 
 
+@pytest.mark.no_retry
 def test_a_hospital_hears_under_its_agreement_until_that_ends(people, onehall, client_of, subscriber_of, name):
     hospital = f"hospital-{name}"
     grant = ("--grant", "client_credentials", "--scope", "cases events", "--organisation", hospital)
@@ -297,6 +303,7 @@ def test_a_name_that_is_taken(department, name):
     problem_of(department.post(SUBSCRIPTIONS, json={"name": name, "start": "beginning"}), 409)
 
 
+@pytest.mark.no_retry
 def test_a_token_without_the_scope(client_of, people, name):
     with client_of("dept-civil-affairs", scope="cases") as client:
         response = client.post(SUBSCRIPTIONS, json={"name": name})
@@ -306,6 +313,7 @@ def test_a_token_without_the_scope(client_of, people, name):
         problem_of(people.sign_in(username).post(SUBSCRIPTIONS, json={"name": name}), 403)
 
 
+@pytest.mark.no_retry
 def test_another_departments_subscription_is_not_there(client_of, department, people, name):
     create(department, name)
     with client_of("dept-market-regulation") as other:

@@ -75,7 +75,7 @@ class Office:
 
     def pages_of(self, username: str) -> httpx2.Client:
         headers = {"Accept": "text/html", "Accept-Language": "en", "Origin": self._base}
-        browser = httpx2.Client(base_url=self._base, headers=headers, follow_redirects=True, timeout=60)
+        browser = httpx2.Client(base_url=self._base, headers=headers, follow_redirects=True)
         login = browser.get("/login/start?next=/work")
         there = browser.post(str(login.url), data={"username": username, "password": PASSWORD})
         assert there.url.path == "/work"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -14,11 +16,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     press,
     sign_in_unseen,
     visiting,
-    ways,
     words_of,
 )
 from tests.e2e.test_registering import new_number
 from tests.processes import wait_until
+from tests.variants import ways, ways_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -39,19 +41,19 @@ def test_the_search_is_under_the_greeting_and_each_case_is_one_line(browser, bas
         page.goto("/")
         assert top_of(page, "#q") < PHONE["height"] / 2
         rows = page.locator("#under-way + .oh-rows .oh-row")
-        assert rows.count() >= 3
+        expect(rows.nth(2)).to_be_visible()
         heights = [row.bounding_box()["height"] for row in rows.all()]
         # English names take two lines on a phone
         assert max(heights) <= (104 if language == "en" else 90), heights
 
 
-@ways
+@ways_without_scripts
 def test_certificates_come_first_in_ones_account(browser, base, language, scripts):  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         sign_in_unseen(page)
         page.goto("/account/")
-        assert page.locator("main .oh-row a").first.get_attribute("href") == "/certificates"
-        assert page.locator("main h2").count() >= 4
+        expect(page.locator("main .oh-row a").first).to_have_attribute("href", "/certificates")
+        expect(page.locator("main h2").nth(3)).to_be_attached()
 
 
 @ways
@@ -71,7 +73,7 @@ def test_a_refund_takes_two_pages_like_a_permit(browser, base, people, language,
             # the last day in hospital is only asked after the first answers, if there are no scripts
             fill_in(page, people.example(REFUND))
             press(page, "filing.continue")
-        assert "/check" in page.url
+        expect(page).to_have_url(re.compile("/check"))
         expect(page.locator("#documents")).to_be_visible()
 
 

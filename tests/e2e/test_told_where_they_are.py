@@ -16,14 +16,12 @@ from tests.e2e.test_pages import (
     needs_chromium,
     open_signed_in,
     visiting,
-    ways,
 )
 from tests.processes import wait_until
 from tests.sent_mails import mails
+from tests.variants import languages, ways_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
-
-LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 
 
 @pytest.fixture(scope="module")
@@ -35,7 +33,8 @@ def asked(people) -> str:
     return str(number)
 
 
-def test_the_link_of_a_mail_shows_the_progress_at_once(platform, browser, base, asked):  # noqa: F811
+@languages
+def test_the_link_of_a_mail_shows_the_progress_at_once(platform, browser, base, asked, language):  # noqa: F811
     """The applicant needs one page, and neither taps nor types."""
 
     def find_link():
@@ -43,22 +42,21 @@ def test_the_link_of_a_mail_shows_the_progress_at_once(platform, browser, base, 
         return found[0][0] if found and found[0] else None
 
     link = wait_until("the mail is there", find_link)
-    for language in LANGUAGES:
-        with visiting(browser, base, language) as page:
-            page.set_viewport_size(PHONE)
-            sent = []
-            page.on("request", lambda request, sent=sent: sent.append(request.url + str(request.headers)))
-            way = CountedWay(page)
-            page.goto(link)
-            expect(page.locator("#stands")).to_be_visible()
-            expect(page.locator("#next-title")).to_be_visible()
-            assert way.cost == (1, 0, 0)
-            assert link.partition("#")[2] not in "".join(sent), "browsers send nothing after the # to a server"
-            page.reload()
-            expect(page.locator("#stands")).to_be_visible()
+    with visiting(browser, base, language) as page:
+        page.set_viewport_size(PHONE)
+        sent = []
+        page.on("request", lambda request: sent.append(request.url + str(request.headers)))
+        way = CountedWay(page)
+        page.goto(link)
+        expect(page.locator("#stands")).to_be_visible()
+        expect(page.locator("#next-title")).to_be_visible()
+        assert way.cost == (1, 0, 0)
+        assert link.partition("#")[2] not in "".join(sent), "browsers send nothing after the # to a server"
+        page.reload()
+        expect(page.locator("#stands")).to_be_visible()
 
 
-@ways
+@ways_without_scripts
 def test_one_short_code_shows_the_progress_from_the_first_page(browser, base, people, asked, language, scripts):  # noqa: F811
     """The applicant needs two pages with the first one, one tap, and one field."""
     code = people.sign_in("citizen").get(f"/api/v1/cases/{asked}").json()["progress_code"]
@@ -97,7 +95,4 @@ def test_the_inbox_has_one_thread_a_matter_and_says_by_when(browser, base, peopl
         expect(thread).to_have_count(1)
         _, month, day = (int(part) for part in due.split("-"))
         expect(thread.locator("h2")).to_have_text(f"您的申请需要补充材料，请在{month}月{day}日前补交")
-        if page.locator('form[action="/inbox/read"]').count():
-            # other tests have caused more news than one page shows
-            page.locator('form[action="/inbox/read"] button').click()
         expect(count).to_have_count(0)

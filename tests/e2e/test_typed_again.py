@@ -13,12 +13,14 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     browser,
     follow,
     needs_chromium,
+    open_signed_in,
     press,
     say,
     sign_in,
     visiting,
 )
 from tests.unit.files import picture
+from tests.variants import with_and_without_scripts, with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -37,16 +39,10 @@ def draft(people):
     citizen.delete(f"/api/v1/drafts/{made}")
 
 
-def open_page(page: Page, address: str, username: str = "citizen") -> None:
-    page.goto(address)
-    if page.locator("#username").count():
-        sign_in(page, username)
-
-
 def send(page: Page) -> None:
     page.locator("#kind-report").check()
     follow(page.locator("main form button.govuk-button").last)
-    assert not page.url.endswith(MESSAGE)
+    expect(page).not_to_have_url(MESSAGE)
 
 
 def speak_next(page: Page) -> None:
@@ -57,10 +53,10 @@ def speak_next(page: Page) -> None:
     expect(page.locator("html")).to_have_attribute("lang", others[0])
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_and_without_scripts
 def test_another_language_keeps_what_was_typed(browser, base, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.locator("#kind-report").check()
         speak_next(page)
@@ -73,7 +69,7 @@ def test_another_language_keeps_what_was_typed(browser, base, scripts):  # noqa:
 @pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
 def test_a_page_that_is_loaded_anew_has_it_until_it_is_sent_or_one_signs_out(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.reload()
         expect(page.locator("#text")).to_have_value(WORDS)
@@ -86,7 +82,8 @@ def test_a_page_that_is_loaded_anew_has_it_until_it_is_sent_or_one_signs_out(bro
         expect(page.locator("#text")).to_have_value("")
         page.locator("#text").fill(WORDS)
         press(page, "sign-out.button")
-        open_page(page, MESSAGE)
+        page.goto(MESSAGE)
+        sign_in(page)
         expect(page.locator("#text")).to_have_value("")
 
 
@@ -94,7 +91,7 @@ def test_a_browser_that_does_not_tell_which_button_was_pressed_loses_nothing(bro
     with visiting(browser, base) as page:
         # Safari before 15.4 and Chromium 80 lack this property
         page.context.add_init_script("delete SubmitEvent.prototype.submitter")
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         speak_next(page)
         expect(page.locator("#text")).to_have_value(WORDS)
@@ -104,7 +101,7 @@ def test_a_browser_that_does_not_tell_which_button_was_pressed_loses_nothing(bro
 
 def test_who_does_not_wait_until_a_form_is_sent_finds_it_again(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.locator("#kind-report").check()
         # the browser stays on the page, as long as there is no answer
@@ -122,18 +119,19 @@ def test_who_does_not_wait_until_a_form_is_sent_finds_it_again(browser, base):  
 @pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
 def test_another_account_does_not_read_it(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         # the session expires, so nobody has signed out on purpose
         page.context.clear_cookies()
-        open_page(page, MESSAGE, "citizen2")
+        page.goto(MESSAGE)
+        sign_in(page, "citizen2")
         expect(page.locator("#text")).to_have_value("")
         assert WORDS not in page.evaluate("JSON.stringify(sessionStorage)")
 
 
 def test_what_a_colleague_has_saved_meanwhile_is_shown_and_not_replaced(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
-        open_page(page, "/department/bulletins/new", "officer")
+        open_signed_in(page, "/department/bulletins/new", "officer")
         for name, text in (("title", "Hours"), ("text", "From 9 to 5")):
             page.locator(f"#{name}-en").fill(text)
         page.locator("#kind").select_option("news")
@@ -198,12 +196,12 @@ def test_a_wrong_password_leaves_no_name_for_the_next_person(browser, base):  # 
         assert "anna" not in page.evaluate("JSON.stringify(sessionStorage)")
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_whoever_goes_back_and_on_again_changes_nothing(browser, base, draft, people, scripts):  # noqa: F811
     name = "#full_name"
     with visiting(browser, base, scripts=scripts) as page:
         first = f"{draft}/questions/all"
-        open_page(page, first)
+        open_signed_in(page, first)
         page.locator(name).fill("Erste")
         press(page, "filing.continue")
         page.goto(first)
@@ -222,7 +220,7 @@ def test_whoever_goes_back_and_on_again_changes_nothing(browser, base, draft, pe
 def test_a_form_without_a_file_is_sent_like_any_other(browser, base):  # noqa: F811
     """Safari sometimes loses the content of forms for files. If it does, nothing that was typed is lost."""
     with visiting(browser, base) as page:
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.locator("#kind-report").check()
         button = page.locator("main form button.govuk-button").last
@@ -251,7 +249,7 @@ def test_a_form_without_a_file_is_sent_like_any_other(browser, base):  # noqa: F
 def test_photos_are_taken_one_after_the_other(browser, base):  # noqa: F811
     photo = {"mimeType": "image/png", "buffer": picture()}
     with visiting(browser, base) as page:
-        open_page(page, MESSAGE)
+        open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         for name in ("one.png", "two.png", "three.png"):
             page.locator("#pictures").set_input_files([photo | {"name": name}])
@@ -266,7 +264,7 @@ def test_files_that_are_too_large_together_are_said_before_they_are_sent(browser
         with file.open("wb") as empty:
             empty.truncate(20 * 2**20)
     with visiting(browser, base) as page:
-        open_page(page, "/department/bulletins/new", "officer")
+        open_signed_in(page, "/department/bulletins/new", "officer")
         page.locator("#title-en").fill("Files")
         page.locator("#text-en").fill("Many")
         page.locator("#kind").select_option("news")
@@ -284,7 +282,7 @@ def test_files_that_are_too_large_together_are_said_before_they_are_sent(browser
 def test_a_document_takes_several_files_at_once(browser, base, draft):  # noqa: F811
     scan = {"mimeType": "image/png", "buffer": picture()}
     with visiting(browser, base) as page:
-        open_page(page, f"{draft}/check")
+        open_signed_in(page, f"{draft}/check")
         box = page.locator("#document-ground-proof")
         box.locator("input[multiple]").first.set_input_files([scan | {"name": name} for name in ("a.png", "b.png")])
-        expect(box.locator("a[download]")).to_have_text(["a.png", "b.png"], timeout=60_000)
+        expect(box.locator("a[download]")).to_have_text(["a.png", "b.png"])

@@ -19,6 +19,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     sign_in,
     visiting,
 )
+from tests.variants import with_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -26,7 +27,7 @@ APPLY = f"/items/{ITEM}/apply?anew=1"
 WORDS = "Zwanzig Minuten 二十分钟"
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_two_tabs_sign_in_and_what_one_types_outlives_the_others_sign_out(browser, base, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as one:
         two = one.context.new_page()
@@ -34,8 +35,8 @@ def test_two_tabs_sign_in_and_what_one_types_outlives_the_others_sign_out(browse
         two.goto(APPLY)
         sign_in(one)
         sign_in(two)
-        assert one.url == f"{base}/inbox"
-        assert two.url == f"{base}{APPLY}"
+        expect(one).to_have_url(f"{base}/inbox")
+        expect(two).to_have_url(f"{base}{APPLY}")
         open_answers(two)
         press(one, "sign-out.button")
         text = two.locator("#registered_address")

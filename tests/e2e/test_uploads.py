@@ -6,10 +6,8 @@ import uuid
 from contextlib import contextmanager
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page, Route, expect
 
-from gateway.languages import LANGUAGES
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
@@ -19,11 +17,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     press,
     require_for_everybody,
     say,
-    speak,
     visiting,
 )
 from tests.processes import wait_until
 from tests.unit.files import PDF
+from tests.variants import languages, long, with_scripts
 
 ITEM = "residence-permit"
 LARGE = PDF[:-6] + b" " * (5 * 2**20) + PDF[-6:]
@@ -31,7 +29,6 @@ LARGE = PDF[:-6] + b" " * (5 * 2**20) + PDF[-6:]
 BOX = "#document-ground-proof"
 CHOOSE = "input[type=file]:not([capture])"
 """The selector of the field for choosing a file. The field for the phone's camera does not match."""
-SLOW = 60_000
 
 
 @pytest.fixture
@@ -47,8 +44,7 @@ def draft(people):
 def on_the_page(browser, base, draft, language="en"):  # noqa: F811
     with visiting(browser, base, language) as page:
         open_signed_in(page, f"{draft}/check")
-        page.locator(BOX).wait_for(timeout=SLOW)
-        page.set_default_timeout(SLOW)
+        page.locator(BOX).wait_for()
         yield page
 
 
@@ -89,8 +85,8 @@ def parts_of(page: Page, fails) -> list[str]:
 
 
 def expect_uploaded(page: Page) -> None:
-    expect(page.locator(f"{BOX} a[download]")).to_have_text("scan.pdf", timeout=SLOW)
-    expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(say("document.there"), timeout=SLOW)
+    expect(page.locator(f"{BOX} a[download]")).to_have_text("scan.pdf")
+    expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(say("document.there"))
 
 
 @pytest.mark.slow
@@ -109,7 +105,7 @@ def test_an_upload_goes_on_after_a_reload_and_is_told_without_a_line(browser, ba
     with on_the_page(browser, base, draft) as page:
         offsets = parts_of(page, lambda seen: len(seen) > 1)
         choose(page)
-        expect(page.locator(f"{BOX} .oh-upload [role=status]")).to_have_text(say("upload.interrupted"), timeout=SLOW)
+        expect(page.locator(f"{BOX} .oh-upload [role=status]")).to_have_text(say("upload.interrupted"))
         # reload first, because the old page continues to try until the new one is there
         page.reload()
         page.unroute_all(behavior="ignoreErrors")
@@ -140,10 +136,10 @@ def test_a_stopped_upload_stays_so_without_a_line(browser, base, draft):  # noqa
 def test_what_is_wrong_with_a_file_is_said_at_its_document(browser, base, draft):  # noqa: F811
     with on_the_page(browser, base, draft, "en") as page:
         choose(page, b"{\\rtf1" + LARGE[6:], "scan.pdf")
-        expect(page.locator(f"{BOX} [role=alert]")).to_contain_text("We cannot accept this type of file", timeout=SLOW)
+        expect(page.locator(f"{BOX} [role=alert]")).to_contain_text("We cannot accept this type of file")
         # the file is accepted, even if its name is too long to be kept
         choose(page, LARGE, f"{'x' * 300}.pdf")
-        expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(say("document.there"), timeout=SLOW)
+        expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(say("document.there"))
 
 
 @pytest.mark.slow
@@ -169,20 +165,17 @@ def test_a_joint_cases_page_says_no_more_that_documents_are_missing(browser, bas
         while left := missing.count():
             box = page.locator("[data-document]").filter(has=page.locator(".govuk-tag--orange")).first
             box.locator(CHOOSE).set_input_files({"name": "scan.pdf", "mimeType": "", "buffer": PDF})
-            expect(missing).to_have_count(left - 1, timeout=SLOW)
+            expect(missing).to_have_count(left - 1)
         expect(told).to_be_hidden()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", LANGUAGES)
+@languages
 def test_an_upload_under_way_is_for_everybody(browser, base, draft, language):  # noqa: F811
     with on_the_page(browser, base, draft, language) as page:
-        page.add_init_script(AXE_SCRIPT)
-        speak(page.context, base, language)
-        page.reload()
         parts_of(page, lambda seen: len(seen) > 1)
         choose(page)
-        expect(page.locator(f"{BOX} progress")).to_have_attribute("value", "39", timeout=SLOW)
+        expect(page.locator(f"{BOX} progress")).to_have_attribute("value", "39")
         require_for_everybody(page, language)
 
 
@@ -212,7 +205,7 @@ def test_a_paper_that_was_asked_for_is_brought_where_the_correction_is_sent(brow
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("item", [ITEM, "sole-trader", "birth"])
+@pytest.mark.parametrize("item", [ITEM, long("sole-trader"), long("birth")])
 def test_without_scripts_files_are_handed_in_and_taken_back(browser, base, people, item):  # noqa: F811
     citizen = people.sign_in("citizen")
     made = citizen.post("/api/v1/drafts", json={"item": item, "form": people.example(item)}).raise_for_status().json()
@@ -225,18 +218,18 @@ def test_without_scripts_files_are_handed_in_and_taken_back(browser, base, peopl
         follow(first.get_by_role("button", name=say("document.remove")))
         expect(first.locator("a[download]")).to_have_count(0)
         ticks = page.locator("[name=_consent], [name=_declare]")
-        assert ticks.count()
+        expect(ticks).not_to_have_count(0)
     citizen.delete(f"/api/v1/drafts/{made['id']}")
 
 
-@pytest.mark.parametrize("scripts", [False, True], ids=["without scripts", "with scripts"])
+@with_scripts
 def test_what_is_ticked_on_the_last_page_stays_so_while_an_answer_is_changed(browser, base, people, scripts):  # noqa: F811
     citizen = people.sign_in("citizen")
     made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status().json()
     with visiting(browser, base, scripts=scripts) as page:
         open_signed_in(page, f"/drafts/{made['id']}/check")
         ticks = page.locator("[name=_consent], [name=_declare]")
-        assert ticks.count()
+        expect(ticks).not_to_have_count(0)
         for tick in ticks.all():
             tick.check()
         page.locator(".oh-answer summary").first.click()

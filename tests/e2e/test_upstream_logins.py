@@ -115,7 +115,7 @@ def test_in_the_app_of_the_province_one_press_is_enough(phone):
     phone.get_by_role("button", name="Sign in with Zheliban").click()
     # the demo's citizen has an account with this ID number already
     expect(phone.get_by_role("heading", name="You already have an account")).to_be_visible()
-    assert "ticketId" not in phone.url
+    expect(phone).not_to_have_url(re.compile("ticketId"))
 
 
 def test_only_the_entrance_page_may_load_a_script_of_others(issuer):

@@ -45,7 +45,7 @@ class City:
         self.wait_for_button()
 
     def wait_for_button(self) -> None:
-        with httpx2.Client(timeout=30) as browser:
+        with httpx2.Client() as browser:
             page = self.sign_in_page(browser).url
             # each replica of `identity` learns of it by itself, and they answer in turn
             wait_until("the button", lambda: all(self.name in browser.get(page).text for _ in range(6)))
@@ -102,7 +102,7 @@ def open_city(open_cities: list[City]) -> City:
 
 @pytest.fixture
 def browser() -> Iterator[httpx2.Client]:
-    with httpx2.Client(headers={"accept-language": "en"}, timeout=30) as browser:
+    with httpx2.Client(headers={"accept-language": "en"}) as browser:
         yield browser
 
 
@@ -112,7 +112,7 @@ def test_somebody_presses_twice_and_is_at_their_page(city, browser, algorithm, c
     person = new_person()
     with running(city.issuer, city.base, city.name, person, algorithm, clock):
         addresses = city.add(checked_levels="*")
-        with httpx2.Client(follow_redirects=True, timeout=30) as operator:
+        with httpx2.Client(follow_redirects=True) as operator:
             looked = operator.get(addresses["try"]).text
         assert person["id_number"] in looked
         assert person["sub"] in looked
@@ -125,7 +125,7 @@ def test_somebody_presses_twice_and_is_at_their_page(city, browser, algorithm, c
         (later,) = links(offered.text, "/oauth/authorize") or links(offered.text, "/login/start")
         assert browser.get(city.base + later, follow_redirects=True).url.path == "/cases"
     # the provider has new keys under the old name, and forgets who is signed in
-    with running(city.issuer, city.base, city.name, person, algorithm, clock), httpx2.Client(timeout=30) as phone:
+    with running(city.issuer, city.base, city.name, person, algorithm, clock), httpx2.Client() as phone:
         assert city.press(phone).url.path == "/cases"
         out = phone.post(f"{city.base}/logout", follow_redirects=True)
         assert out.url.path == "/signed-out"
@@ -141,7 +141,7 @@ def test_a_strangers_client_notices_nothing(open_city, browser, registration_tok
     city.go_on(browser, city.press(browser))
 
     def go(url: str) -> str:
-        with closing(httpx2.Client(timeout=30)) as fresh:
+        with closing(httpx2.Client()) as fresh:
             page = fresh.get(url, follow_redirects=True)
             button = city.base + links(page.text, f"/login/with/{city.name}")[0]
             response = fresh.get(button)
@@ -182,12 +182,12 @@ def test_a_programs_sign_out_leads_by_the_upstream_and_back(open_city, browser, 
 def test_a_code_for_another_browser_is_not_used_and_one_that_is_loaded_again_does_no_harm(open_city, browser):
     city = open_city
     city.go_on(browser, city.press(browser))
-    with httpx2.Client(timeout=30) as new:
+    with httpx2.Client() as new:
         response = browser.get(city.button(new))
     while not response.headers.get("location", "").startswith(f"{city.base}/login/from/"):
         response = browser.get(response.url.join(response.headers["location"]))
     callback = response.headers["location"]
-    with httpx2.Client(timeout=30) as other:
+    with httpx2.Client() as other:
         asked = other.get(callback, follow_redirects=True)
         assert asked.url.path == "/login/arrived", "it is asked first, after a sign-in of its own"
         assert "王*明" in asked.text

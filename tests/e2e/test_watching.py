@@ -20,6 +20,8 @@ from tests.debian_servers import free_port, require_installed, running
 from tests.people import People
 from tests.processes import wait_until
 
+pytestmark = [pytest.mark.slow, pytest.mark.long]
+
 PROGRAM = Path(shutil.which("prometheus") or "/usr/bin/prometheus")
 
 Ask = Callable[..., Any]
@@ -58,7 +60,6 @@ def _is_ready(address: str) -> bool:
         return False
 
 
-@pytest.mark.slow
 def test_every_process_is_watched_and_none_is_missed(ask: Ask, platform: Platform) -> None:
     def healths() -> set[str]:
         return {target["health"] for target in ask("targets", state="active")["activeTargets"]}
@@ -70,7 +71,6 @@ def test_every_process_is_watched_and_none_is_missed(ask: Ask, platform: Platfor
     assert [rule["lastError"] for group in groups for rule in group["rules"] if rule["health"] == "err"] == []
 
 
-@pytest.mark.slow
 def test_the_dashboard_has_something_to_show_after_the_demo(ask: Ask, platform: Platform) -> None:
     with pytest.MonkeyPatch.context() as patch:
         for name, value in platform.environment.items():
@@ -82,7 +82,6 @@ def test_the_dashboard_has_something_to_show_after_the_demo(ask: Ask, platform: 
         wait_until(query, lambda query=query: ask("query", query=query.replace(WINDOW, "2m"))["result"])
 
 
-@pytest.mark.slow
 def test_a_process_that_has_ended_is_named_and_what_waits_for_it_is_known(
     ask: Ask, platform: Platform, people: People
 ) -> None:

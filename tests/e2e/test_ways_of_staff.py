@@ -1,5 +1,6 @@
 """The work that officers and supervisors do every day: the tests count pages, clicks and typed fields."""
 
+import re
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
@@ -12,10 +13,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     needs_chromium,
     require_for_everybody,
-    ways,
     words_of,
 )
 from tests.e2e.test_worklist import officers, working  # noqa: F401 - a fixture
+from tests.page_client import browsing
+from tests.variants import ways, ways_without_scripts
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -23,7 +25,7 @@ CASES = 60
 """How many cases are assigned to an officer who falls ill. They do not fit on one page of the worklist."""
 
 
-@ways
+@ways_without_scripts
 def test_a_phone_number_finds_its_cases_in_one_page_with_no_click(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     phone = str(PARTICULARS["citizen"].phone)
@@ -33,19 +35,20 @@ def test_a_phone_number_finds_its_cases_in_one_page_with_no_click(browser, base,
         way.enter()
         assert way.cost == (1, 0, 1)
         expect(officer.get_by_text(number).first).to_be_attached()
-        assert phone not in officer.url
+        expect(officer).not_to_have_url(re.compile(phone.removeprefix("+86")))
 
 
 @pytest.fixture(scope="module")
-def in_hand(browser, base, people, officers):  # noqa: F811
+def in_hand(issuer, people, officers):  # noqa: F811
     """The numbers of new cases that are assigned to the first officer."""
     numbers = [filed.json()["number"] for filed in people.file_many(CASES)]
     for username in officers:
         # the department knows only officers who have opened their worklist
-        with working(browser, base, username):
+        with browsing(issuer, username, "/login/start?next=/work"):
             pass
-    for number in numbers:
-        people.act(officers[0], number, "claim").raise_for_status()
+    sick = people.sign_in(officers[0]).get("/oauth/userinfo").raise_for_status().json()["sub"]
+    assignment = {"to": [sick], "cases": [{"number": number, "sequence": 1} for number in numbers]}
+    people.sign_in("supervisor").post("/api/v1/cases/assignments", json=assignment).raise_for_status()
     return numbers
 
 

@@ -3,8 +3,10 @@ about them."""
 
 import json
 import uuid
+from contextlib import closing
 
 import httpx2
+import psycopg2
 import pytest
 from standardwebhooks import Webhook
 
@@ -15,6 +17,7 @@ from tests.processes import wait_until
 
 SUBSCRIPTIONS = "/api/v1/subscriptions"
 RARE_ITEM = "elderly-card"
+POSTPONE = "UPDATE webhook_deliveries SET next_attempt_at = now() + interval '1 day' WHERE id = %s AND attempts > 0"
 
 
 @pytest.fixture(scope="module")
@@ -152,7 +155,7 @@ def test_what_rests_or_is_gone_is_shown_and_can_be_resumed(people, program, endp
 
 
 @pytest.mark.slow
-def test_a_new_test_replaces_one_that_failed_and_resuming_tries_it_at_once(program, endpoint, subscribe):
+def test_a_new_test_replaces_one_that_failed_and_resuming_tries_it_at_once(platform, program, endpoint, subscribe):
     endpoint.answer = lambda _: Answer(500)
     name, _ = subscribe(endpoint.url)
     ask = f"{SUBSCRIPTIONS}/{name}/test"
@@ -163,11 +166,17 @@ def test_a_new_test_replaces_one_that_failed_and_resuming_tries_it_at_once(progr
     (newest, former) = get(program, name, "/deliveries")["items"]
     assert (newest["id"], former["id"], former["status"]) == (second["id"], first["id"], "failed")
 
-    wait_until("it has failed, too", lambda: get(program, name, "/deliveries")["items"][0]["attempts"] == 2)
+    def postpone():
+        """Move the retry to tomorrow, so that only resuming can cause another attempt."""
+        with closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as cases, cases:
+            cursor = cases.cursor()
+            cursor.execute(POSTPONE, (second["id"],))
+            return cursor.rowcount
+
+    wait_until("it has failed, too", postpone)
     endpoint.answer = lambda _: Answer()
     program.post(f"{SUBSCRIPTIONS}/{name}/resume").raise_for_status()
-    # without this, the next attempt would come after half a minute
-    wait_until("it is delivered", lambda: get(program, name, "/deliveries?status=delivered")["items"], 20)
+    wait_until("it is delivered", lambda: get(program, name, "/deliveries?status=delivered")["items"])
     assert json.loads(endpoint.received[-1].body)["sequence"] == 1
 
 
@@ -227,21 +236,16 @@ def test_an_address_that_is_refused_leaves_nothing_half_made(program, url, detai
     assert program.get(f"{SUBSCRIPTIONS}/refused").status_code == httpx2.codes.NOT_FOUND
 
 
-@pytest.mark.parametrize(
-    ("method", "part"),
-    [
-        ("GET", "webhook"),
-        ("GET", "attempts"),
-        ("GET", "deliveries"),
-        ("POST", "deliveries/1/retry"),
-        ("POST", "secret"),
-        ("POST", "resume"),
-        ("POST", "test"),
-    ],
-)
-def test_others_do_not_see_it(method, part, stranger, endpoint, subscribe):
+@pytest.mark.no_retry
+def test_others_do_not_see_it(stranger, endpoint, subscribe):
     name, _ = subscribe(endpoint.url)
-    assert stranger.request(method, f"{SUBSCRIPTIONS}/{name}/{part}").status_code == httpx2.codes.NOT_FOUND
+    parts = {"GET": ("webhook", "attempts", "deliveries"), "POST": ("deliveries/1/retry", "secret", "resume", "test")}
+    statuses = {
+        part: stranger.request(method, f"{SUBSCRIPTIONS}/{name}/{part}").status_code
+        for method in parts
+        for part in parts[method]
+    }
+    assert statuses == dict.fromkeys(statuses, httpx2.codes.NOT_FOUND)
 
 
 def test_another_address_under_the_same_name_is_refused(program, endpoint, subscribe):

@@ -24,6 +24,7 @@ from tests.case_systems import register_system
 from tests.endpoints import listening
 from tests.nights import let_night_come
 from tests.unit.gateway_fakes import FakeRpc, make_door
+from tests.variants import long
 from tests.who_may import callers
 from tests.who_may.addresses import Addresses, addresses_of
 from tests.who_may.callers import AT_ONCE, OF_STRANGER, PEOPLE, Caller
@@ -35,6 +36,10 @@ from tests.who_may.personal import PersonalObjects
 from tests.who_may.table import routes_of, rows
 
 pytestmark = pytest.mark.slow
+
+OUTSIDERS = ("stranger", "other-officer", "other-program")
+"""CI calls every route as every caller, but checks only for these that a refusal hides whether the object exists. They
+have the right role for most routes, so only the object itself can be the reason for refusing them."""
 
 
 @pytest.fixture(scope="module")
@@ -74,9 +79,13 @@ def objects(
         yield Objects(of_citizen, of_partner, OfficeObjects(everybody, endpoint.url, register))
 
 
-@pytest.fixture(scope="module")
-def tries(everybody: Mapping[str, Caller], objects: Objects, addresses: Addresses) -> list[Try]:
-    calls, table = Calls(everybody, objects, addresses), list(rows())
+@pytest.fixture(
+    scope="module", params=[pytest.param(OUTSIDERS, id="outsiders compared"), long(None, id="all compared")]
+)
+def tries(
+    request: pytest.FixtureRequest, everybody: Mapping[str, Caller], objects: Objects, addresses: Addresses
+) -> list[Try]:
+    calls, table = Calls(everybody, objects, addresses, request.param), list(rows())
     with ThreadPoolExecutor(AT_ONCE) as pool:
         list(pool.map(objects.get, dict.fromkeys(row.names for row in table)))
         return [each for tried in pool.map(calls.try_as_everybody, table) for each in tried]

@@ -79,10 +79,21 @@ class Try:
 
 class Calls:
     """Calls each route of the table as all people and programs who can use it. `addresses` are those of the gateway,
-    because not every page exists at every place."""
+    because not every page exists at every place.
 
-    def __init__(self, callers: Mapping[str, Caller], objects: Objects, addresses: Collection[str]) -> None:
+    A refusal is compared with the response about an object that does not exist, which takes a second request.
+    `compared` limits this to some of the callers.
+    """
+
+    def __init__(
+        self,
+        callers: Mapping[str, Caller],
+        objects: Objects,
+        addresses: Collection[str],
+        compared: Collection[str] | None = None,
+    ) -> None:
         self._callers, self._objects, self._addresses = callers, objects, addresses
+        self._compared = callers if compared is None else compared
 
     def try_as_everybody(self, row: Row) -> list[Try]:
         known = self._objects.make(row.names) if row.is_once else self._objects.get(row.names)
@@ -91,7 +102,8 @@ class Calls:
     def try_as(self, name: str, row: Row, known: Parameters) -> Try:
         caller = self._callers[name]
         answer = _call(caller, row, known)
-        is_clear = name in row.may | row.tells or (name in row.seen_by and answer.is_refusal)
+        is_uncompared = name in row.seen_by or name not in self._compared
+        is_clear = name in row.may | row.tells or (is_uncompared and answer.is_refusal)
         return Try(row, name, answer, None if is_clear else _call(caller, row, unknown(known)))
 
     def can_call(self, name: str, row: Row) -> bool:
