@@ -138,7 +138,11 @@ def test_a_population_register_that_hangs_holds_up_nobody_else(issuer, platform,
         return visitor.browser.post("/account/assurance/registry", data={"id_number": new_id_number()})
 
     crowd = [Visitor(issuer, network).sign_in(name) for name in copies_of_citizen(platform, MOST + 1)]
-    with ThreadPoolExecutor(len(crowd)) as pool, frozen(platform.pids("registry")):
+    # the local register shares a process with the other stand-ins, none of which a sign-in needs
+    (stand_ins,) = [
+        each for each in platform.programs if platform.ports["registry"] in (each.port, *each.also.values())
+    ]
+    with ThreadPoolExecutor(len(crowd)) as pool, frozen(platform.pids(stand_ins.process)):
         checked = [pool.submit(check, visitor) for visitor in crowd]
         # whoever comes when too many wait is told so at once
         wait_until("all others wait", lambda: gone(checked))
