@@ -7,6 +7,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Final
 
+from chassis.polling import scaled
 from contracts.errors import ServiceError
 from gateway.news.listeners import Listener
 
@@ -42,7 +43,7 @@ async def news_for(
             listener.seen = listener.newest
             yield f"id: {listener.seen}\ndata: changed\n\n".encode()
         try:
-            async with asyncio.timeout(seconds):
+            async with asyncio.timeout(scaled(seconds)):
                 await listener.woken.wait()
         except TimeoutError:
             if not await may_go_on():

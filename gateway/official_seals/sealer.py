@@ -13,6 +13,7 @@ import time
 from typing import Any, Final
 
 from chassis import failpoints, outside
+from chassis.polling import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, ServiceError
 from gateway.certificates.giving import SEALED_LANGUAGE, draw_up
@@ -53,11 +54,11 @@ class Sealer:
             except (ServiceError, InternalError) as error:
                 # during an upgrade, `cases` may be older than this process and not know the call
                 log.warning("it is not known which results need a seal; trying again: %s", type(error).__name__)
-                await asyncio.sleep(EVERY_SECONDS)
+                await asyncio.sleep(scaled(EVERY_SECONDS))
             if self._under_way:
-                await asyncio.wait(self._under_way, timeout=EVERY_SECONDS, return_when=asyncio.FIRST_COMPLETED)
+                await asyncio.wait(self._under_way, timeout=scaled(EVERY_SECONDS), return_when=asyncio.FIRST_COMPLETED)
             else:
-                await asyncio.sleep(EVERY_SECONDS)
+                await asyncio.sleep(scaled(EVERY_SECONDS))
 
     async def begin_due(self) -> None:
         """Start a task for each seal that is due, up to `AT_ONCE` tasks at the same time."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from chassis import clock
+from chassis.polling import scaled
 from chassis.rpc import rpc
 from chassis.sealing import Seal
 from chassis.timer import timer
@@ -41,7 +42,7 @@ class SubscriptionEntrypoints(CasesBase):
     settle_dead_letters = rpc_in_transaction(commands.settle_dead_letters)
     get_settling = rpc_in_transaction(queries.get_settling)
 
-    @timer(interval=5, ends_things=True)
+    @timer(interval=scaled(5), ends_things=True)
     def end_expired_subscriptions(self) -> None:
         """End subscriptions whose agreement has expired. Every replica does this, and finds only what the others have
         left."""
