@@ -167,7 +167,7 @@ class Queue:
     name: str
     source: str
     patterns: tuple[str, ...]
-    retry_delays: tuple[int, ...] = ()
+    retry_delays: tuple[float, ...] = ()
     one_reader: bool = False
     most_bytes: int | None = None
 
@@ -176,7 +176,7 @@ class Queue:
         """The name of the queue where events that could not be handled wait for an operator (dead letters)."""
         return f"{self.name}.dead"
 
-    def retry(self, delay: int) -> str:
+    def retry(self, delay: float) -> str:
         """Return the name of the queue where an event waits for `delay` seconds before it is tried again. From there it
         returns through `back`, to this queue only."""
         return f"{self.name}.retry.{delay}s"
@@ -214,8 +214,8 @@ class Queue:
         """
         return self._arguments | ({} if self.is_from_outside else self._dead_lettering(self.dead))
 
-    def retry_arguments(self, delay: int) -> dict[str, Any]:
-        return self._arguments | self._dead_lettering(self.name) | {"x-message-ttl": delay * 1000}
+    def retry_arguments(self, delay: float) -> dict[str, Any]:
+        return self._arguments | self._dead_lettering(self.name) | {"x-message-ttl": round(delay * 1000)}
 
     @property
     def _arguments(self) -> dict[str, Any]:

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import gc
+import os
+import ssl
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
+import httpcore2
 import pytest
 import trustme
 from argon2 import PasswordHasher
-from sqlalchemy import text
 
 from chassis.database import Database
 from onehall.local.platform import Platform
@@ -18,6 +21,8 @@ from tests import lasting_writes
 from tests.endpoints import Endpoint, listening
 from tests.integration import identity_driver
 from tests.integration.identity_driver import Driver
+from tests.integration.isolation import Isolation
+from tests.integration.shared_process import SharedProcess
 from tests.integration.subscribing import Proxy, Queue
 from tests.webhooks import Hooks
 
@@ -29,6 +34,26 @@ def quick_passwords() -> Iterator[None]:
         quick = PasswordHasher(memory_cost=64, time_cost=1, parallelism=1)
         settings.setattr(passwords, "hasher", quick)
         settings.setattr(passwords, "NOBODY", quick.hash("nobody", salt=b"of nobody at all"))
+        yield
+
+
+_default_ssl_context = httpcore2.default_ssl_context
+
+
+@cache
+def _read_authorities(*_environment: str | None, trust_env: bool) -> ssl.SSLContext:
+    return _default_ssl_context(_trust_env=trust_env)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def quick_http_clients() -> Iterator[None]:
+    """Read the machine's certificate authorities once. Otherwise each HTTP client does, which takes 30 ms."""
+
+    def authorities(*, _trust_env: bool = True) -> ssl.SSLContext:
+        return _read_authorities(*map(os.environ.get, ("SSL_CERT_FILE", "SSL_CERT_DIR")), trust_env=_trust_env)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(httpcore2, "default_ssl_context", authorities)
         yield
 
 
@@ -54,26 +79,52 @@ def no_lasting_writes() -> Iterator[None]:
     lasting_writes.require_none()
 
 
-OPEN: list[Database] = []
-"""The databases that tests have opened in this process."""
+ISOLATION = pytest.StashKey[Isolation]()
 
 
-@pytest.fixture(scope="module", autouse=True)
-def new_connections() -> Iterator[None]:
-    """Close the connections of a test module at its end. A connection remembers what it has last written about an
-    officer, and the next module may have the same officer in another department."""
-    yield
-    for database in OPEN:
-        database.dispose()
+@pytest.fixture(scope="module")
+def servers(servers: Platform, pytestconfig: pytest.Config) -> Iterator[Platform]:
+    """The servers of this worker, with new databases and without queues. The tests of one module share them."""
+    if ISOLATION not in pytestconfig.stash:
+        pytestconfig.stash[ISOLATION] = Isolation(servers)
+        pytestconfig.add_cleanup(pytestconfig.stash[ISOLATION].close)
+    yield servers
+    SHARED_PROCESS.stop()
+    pytestconfig.stash[ISOLATION].reset()
+
+
+SHARED_PROCESS = SharedProcess()
+
+
+@pytest.fixture
+def shared_process() -> SharedProcess:
+    return SHARED_PROCESS
+
+
+@pytest.fixture(autouse=True)
+def no_unwanted_process(request: pytest.FixtureRequest) -> None:
+    """Stop the shared process before a test that does not ask for it, such as one that starts and kills its own."""
+    if "shared_process" not in request.fixturenames:
+        SHARED_PROCESS.stop()
+
+
+@pytest.fixture
+def relay(servers: Platform, shared_process: SharedProcess) -> None:
+    """The relay of `cases`. It keeps running for the next test that asks for it."""
+    shared_process.start(["chassis.relay", "cases"], servers.environment)
+
+
+@pytest.fixture
+def dispatcher(webhook_settings: dict[str, str], shared_process: SharedProcess) -> None:
+    """The dispatcher of webhooks. It keeps running for the next test that asks for it."""
+    shared_process.start(["chassis.webhooks", "cases"], webhook_settings)
 
 
 def database_of(service: str) -> object:
-    @pytest.fixture(scope="session", name=f"{service}_database")
+    @pytest.fixture(scope="module", name=f"{service}_database")
     def database(servers: Platform) -> Iterator[Database]:
         database = Database(servers.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"])
-        OPEN.append(database)
         yield database
-        OPEN.remove(database)
         database.dispose()
 
     return database
@@ -83,17 +134,6 @@ identity_database = database_of("identity")
 cases_database = database_of("cases")
 notify_database = database_of("notify")
 rating_database = database_of("rating")
-
-
-@pytest.fixture(scope="module")
-def no_subscriptions(cases_database: Database) -> None:
-    """Remove the subscriptions that other test modules have left in the database. Otherwise each relay that a test
-    starts would first send the history to them."""
-    with cases_database.transaction() as session:
-        standing = "UPDATE subscriptions SET ended_at = coalesce(ended_at, now()), removed_at = now(), end_reason = "
-        session.execute(text(f"{standing} coalesce(end_reason, 'owner') WHERE removed_at IS NULL"))
-        session.execute(text("DELETE FROM replays WHERE finished_at IS NULL"))
-        session.execute(text("DELETE FROM former_filters"))
 
 
 @pytest.fixture(scope="module")
@@ -117,12 +157,12 @@ def signed_in(driver: Driver) -> Driver:
     return driver
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def identity_database_url(servers: Platform) -> str:
     return servers.environment["ONEHALL_IDENTITY_DATABASE_URL"]
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def amqp_uri(servers: Platform) -> str:
     return servers.environment["AMQP_URI"]
 
@@ -142,10 +182,10 @@ def proxy(amqp_uri: str) -> Iterator[Proxy]:
     proxy.close()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def webhook_settings(servers: Platform, webhook_ca_file: Path) -> dict[str, str]:
-    """The settings of a webhook dispatcher that trusts the tests' CA, and waits five seconds for an answer."""
-    own = {"ONEHALL_WEBHOOK_CA_FILE": str(webhook_ca_file), "ONEHALL_WEBHOOK_TIMEOUT_SECONDS": "5"}
+    """The settings of a webhook dispatcher that trusts the tests' CA, and waits as long as it may for a response."""
+    own = {"ONEHALL_WEBHOOK_CA_FILE": str(webhook_ca_file), "ONEHALL_WEBHOOK_TIMEOUT_SECONDS": "60"}
     return servers.environment | own
 
 

@@ -26,7 +26,7 @@ from services.identity import tables
 from services.identity.service import IdentityService
 from services.identity.settings import IdentitySettings
 from tests.integration.identity_driver import COOKIE_KEY, at_once
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.unit.gateway_fakes import make_settings
 
 SHARED = "shared-by-the-door-and-the-services"
@@ -76,7 +76,7 @@ def open_door(database: Database, environment: str = "local") -> Iterator[str]:
                 yield base
             finally:
                 server.should_exit = True
-                thread.join(20)
+                thread.join(SLOW)
 
 
 @contextmanager

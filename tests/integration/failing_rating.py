@@ -3,7 +3,7 @@ failures."""
 
 from contracts import topology
 
-topology.RETRY_DELAYS = (1, 2)
+topology.RETRY_DELAYS = (0.1, 0.2)
 
 from chassis.run import run  # noqa: E402
 

@@ -4,20 +4,30 @@ It fails if the number begins with `fail`, and with `once` only at the first att
 the table `an_effect`. For numbers with `told-bad`, the second event fails while the file ONEHALL_TEST_BROKEN exists.
 """
 
+import encodings.punycode
 import os
 from pathlib import Path
 
 from sqlalchemy import text
 
+import chassis.consumer
 import chassis.rpc
+import chassis.timer
 from chassis.bus import on_event
 from chassis.rpc import rpc
-from services.rating.service import RatingService
+
+# scheduled events run only when their timer is woken. `@on_due` reads this when the service is imported
+chassis.timer._DUE_SECONDS = 86_400
+
+from services.rating.service import RatingService  # noqa: E402
 
 attempts = set()
 
 # read the queue of calls again at every turn, and not only after a silence, to show that no call is lost by it
 chassis.rpc._SILENCE_SECONDS = 0.0
+chassis.consumer._WAIT_SECONDS = 0.2
+# decoding a large message as punycode would block the service for minutes. A test sees an exit without a stopwatch
+encodings.punycode.punycode_decode = lambda *_: os._exit(1)
 
 
 class FailingRatingService(RatingService):

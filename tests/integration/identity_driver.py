@@ -39,6 +39,7 @@ from services.identity.sealing import hash_secret
 from services.identity.signing_in import by_password
 from services.identity.signing_in.browser import Browser
 from services.identity.transaction import Call, Configuration, Transaction
+from tests.processes import SLOW
 
 BASE = "http://127.0.0.1:8000"
 COOKIE_KEY = base64.urlsafe_b64encode(b"k" * 32).decode()
@@ -344,14 +345,14 @@ def race(*calls):
     start, replies = threading.Barrier(len(calls)), []
 
     def run(call):
-        start.wait(10)
+        start.wait(SLOW)
         replies.append(call())
 
     threads = [threading.Thread(target=run, args=(call,)) for call in calls]
     for thread in threads:
         thread.start()
     for thread in threads:
-        thread.join(20)
+        thread.join(SLOW)
     return replies
 
 

@@ -24,8 +24,8 @@ from contracts.envelope import REPLAY_HEADER, Envelope
 from contracts.events import CaseSubmitted
 from contracts.topology import subscription_queue
 from departments import Subscriber
+from tests.processes import SLOW
 
-WITHIN_SECONDS = 30
 HEARTBEAT_FRAME = b"\x08\x00\x00\x00\x00\x00\x00\xce"
 CONSUME_OK, CANCEL = b"\x00\x3c\x00\x15", b"\x00\x3c\x00\x1e"
 """The beginnings of two AMQP messages to a consumer. The first one says that it was started, and the second one that
@@ -159,7 +159,7 @@ def running(subscriber: Subscriber, handler: Callable[[Envelope], None]) -> Iter
         yield
     finally:
         subscriber.stop()
-        thread.join(WITHIN_SECONDS)
+        thread.join(SLOW)
     assert not thread.is_alive()
 
 
@@ -208,5 +208,5 @@ class Command:
     def end(self, number: int | None = None) -> tuple[int, str, str]:
         if number is not None:
             self.process.send_signal(number)
-        output, errors = self.process.communicate(timeout=WITHIN_SECONDS)
+        output, errors = self.process.communicate(timeout=SLOW)
         return self.process.returncode, output, errors

@@ -36,8 +36,6 @@ MINE = topology.subscription_queue("civil-affairs", "warden")
 THEIRS = topology.subscription_queue("civil-affairs-north", "warden")
 HOSPITALS = topology.subscription_queue("city-hospital", "warden")
 LONG = timedelta(minutes=5)
-SHORT = timedelta(seconds=8)
-"""How long a short token is valid. This is enough for connecting on a busy machine."""
 
 
 class Keys:
@@ -196,7 +194,7 @@ def test_a_token_for_the_api_or_an_old_one_opens_nothing(
 ) -> None:
     issuer = Issuer(servers.environment["ONEHALL_BASE_URL"], keys.signing, keys.subjects)
     for_the_api = issue_client_token(issuer, PROGRAM, "cases events", datetime.now(UTC))["access_token"]
-    for refused in (for_the_api, token(PROGRAM, -SHORT), "", "no token"):
+    for refused in (for_the_api, token(PROGRAM, -LONG), "", "no token"):
         with pytest.raises(ProbableAuthenticationError):
             connect(refused)
 
@@ -216,13 +214,15 @@ def test_a_new_key_is_known_at_its_first_token(
 def test_an_expired_token_in_the_middle_of_a_stream_ends_the_connection(
     token: Callable[..., str], connect: Callable[[str], Any], management: Management
 ) -> None:
-    closer = ConnectionCloser(management, SHORT, "onehall")
-    mine, theirs = connect(token(PROGRAM, SHORT)), connect(token(HOSPITAL))
+    closer, now = ConnectionCloser(management, LONG, "onehall"), datetime.now(UTC)
+    mine, theirs = connect(token(PROGRAM)), connect(token(HOSPITAL))
     consume(mine, MINE)
     consume(theirs, HOSPITALS)
 
     def ended() -> str | None:
-        closer.check([PROGRAM], datetime.now(UTC))
+        nonlocal now
+        now += LONG
+        closer.check([PROGRAM], now)
         return closed(mine)
 
     assert "the access token has expired and was not renewed" in str(wait_until("it is closed", ended))
@@ -255,7 +255,9 @@ def test_a_renewed_token_and_a_new_consumer_keep_the_connection(
 def test_the_broker_refuses_a_consumer_to_an_expired_token(
     token: Callable[..., str], connect: Callable[[str], Any]
 ) -> None:
-    connection = connect(token(PROGRAM, SHORT))
+    connection = connect(token(PROGRAM))
+    # the short token has to outlast only one round trip, not the whole handshake
+    connection.update_secret(token(PROGRAM, timedelta(seconds=3)), "renewal")
 
     def refused() -> bool:
         try:

@@ -2,7 +2,6 @@
 
 import functools
 import struct
-import time
 import uuid
 import zlib
 from contextlib import closing
@@ -20,12 +19,13 @@ from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseClosed, EvidenceAnswered, RatingGiven
 from onehall.local import health
 from onehall.local.environment import broker_account
-from tests.processes import running, wait_until
+from tests.processes import SLOW, running, wait_until
 from tests.read_only import new_sessions_read_only
 
 # the same settings as in the service of these tests
-QUEUE = replace(topology.service_queue("rating", "cases"), retry_delays=(1, 2))
-ANSWERS = replace(topology.service_queue("rating", topology.ANSWERS), retry_delays=(1, 2), most_bytes=100_000)
+DELAYS = (0.1, 0.2)
+QUEUE = replace(topology.service_queue("rating", "cases"), retry_delays=DELAYS)
+ANSWERS = replace(topology.service_queue("rating", topology.ANSWERS), retry_delays=DELAYS, most_bytes=100_000)
 MODULE = ["tests.integration.failing_answers"]
 
 
@@ -38,16 +38,10 @@ def log(tmp_path_factory):
 def rating(servers, amqp_uri, log):
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         broker.declare(connection.channel(), [QUEUE, ANSWERS])
-        # remove what other modules have left in the queue
-        connection.channel().queue_purge(QUEUE.name)
     port = servers.ports["rating"]
     settings = {"ONEHALL_HTTP_PORT": str(port)}
     with log.open("wb") as output, running(MODULE, servers.environment, log=output, **settings) as process:
         yield process
-    with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
-        for name in ANSWERS.parts:
-            # delete this queue, because the other tests' answers must reach only the queue of `cases`
-            connection.channel().queue_delete(name)
 
 
 @pytest.fixture
@@ -159,7 +153,7 @@ def nested(depth: int) -> bytes:
 def test_what_a_message_says_of_itself_neither_holds_up_nor_ends_a_service(channel, publish, done, rating, properties):
     channel.basic_publish(topology.exchange("cases"), "case.closed.-.-.-.-", b"a" * 1_000_000, properties)
     event = publish(a_number())
-    wait_until("the next one is handled", lambda: done(event.subject) == 1, 10)
+    wait_until("the next one is handled", lambda: done(event.subject) == 1)
     wait_until("it is a dead letter", lambda: depth(channel, QUEUE.dead) == 1)
     assert rating.poll() is None
 
@@ -188,7 +182,7 @@ def counted(servers, rating):
     wait_until("it runs", lambda: health.answer(port, "/healthz"))
 
     def counted(outcome: str, source: str = "answers") -> float:
-        metrics = httpx2.get(f"http://127.0.0.1:{port}/metrics").text
+        metrics = httpx2.get(f"http://127.0.0.1:{port}/metrics", timeout=SLOW).text
         line = f'onehall_consumer_events_total{{outcome="{outcome}",service="rating",source="{source}"}} '
         return sum(float(each.removeprefix(line)) for each in metrics.splitlines() if each.startswith(line))
 
@@ -248,7 +242,7 @@ def test_successors_of_a_dead_letter_stay_parked(channel, publish, done, servers
 @pytest.mark.slow
 def test_a_retry_queue_that_was_deleted_loses_nothing(channel, publish, done, counted):
     before = counted("retried", "cases")
-    channel.queue_delete(QUEUE.retry(1))
+    channel.queue_delete(QUEUE.retry(DELAYS[0]))
     event = publish(a_number("once"))
     wait_until("it has failed", lambda: counted("retried", "cases") == before + 1)
     broker.declare(channel, [QUEUE])  # as the relay does when it notices the loss
@@ -276,8 +270,6 @@ def test_a_service_waits_for_the_queue_that_its_relay_makes_and_hears_the_others
 @pytest.mark.parametrize(("service", "queue"), [("identity", "identity.rating"), ("rating", "rating.identity")])
 def test_people_are_served_while_a_queue_waits_for_its_new_relay(servers, channel, tmp_path, service, queue):
     port, log = servers.ports[service] + 1, tmp_path / "log"
-    # the relay of another test may have made this queue
-    channel.queue_delete(queue)
     with (
         log.open("wb") as output,
         running([f"services.{service}"], servers.environment, log=output, ONEHALL_HTTP_PORT=str(port)),
@@ -300,16 +292,25 @@ def test_a_service_whose_account_may_read_nothing_is_not_ready(servers, channel,
 
 
 @pytest.mark.slow
-def test_a_read_only_database_costs_no_attempt(channel, publish, done, servers, rating_database):
+def test_a_read_only_database_costs_no_attempt(channel, publish, done, servers, counted):
     url = servers.environment["ONEHALL_RATING_DATABASE_URL"]
+    retried, failed = counted("retried", "cases"), count_failed_handlers(servers)
     with new_sessions_read_only(url):
         _end_other_sessions(url)
-        rating_database.dispose()  # otherwise its connections would be broken when other tests use them
         event = publish(a_number())
-        waited = time.monotonic() + 8  # longer than all retries together
-        wait_until("it had all its attempts", lambda: time.monotonic() > waited)
+        wait_until(
+            "it has failed more often than it has attempts",
+            lambda: count_failed_handlers(servers) > failed + len(DELAYS) + 1,
+        )
+    assert counted("retried", "cases") == retried
     wait_until("it is handled", lambda: done(event.subject) == 1)
     assert depth(channel, QUEUE.dead) == 0
+
+
+def count_failed_handlers(servers) -> float:
+    metrics = httpx2.get(f"http://127.0.0.1:{servers.ports['rating']}/metrics", timeout=SLOW).text
+    line = 'onehall_entrypoint_total{entrypoint="on_case_closed",outcome="failed",service="rating"} '
+    return float(metrics.partition(line)[2].split()[0])
 
 
 def _end_other_sessions(url: str) -> None:

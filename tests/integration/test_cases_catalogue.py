@@ -22,6 +22,7 @@ from services.cases.catalogue.live import LiveCatalogue
 from tests.command_line import call_command
 from tests.official_lists import as_csv, rows
 from tests.transactions import transaction
+from tests.variants import long
 
 NOW = datetime(2026, 11, 24, 8, 0, tzinfo=UTC)
 REAL_LIST = Path("../shared/data/service-items-guangan.csv")
@@ -334,8 +335,9 @@ DISTRICT = 1_135
 
 
 @pytest.mark.slow
-def test_a_whole_districts_list_is_imported_and_again_without_doubles(run, replica):
-    read, records = replica(), own_rows(DISTRICT - 3)
+@pytest.mark.parametrize("count", [50, long(DISTRICT)])
+def test_a_whole_districts_list_is_imported_and_again_without_doubles(run, replica, count):
+    read, records = replica(), own_rows(count - 3)
     worked_out = [code for item in read().all() if (code := item.description.get("official_code"))]
     records += [row | {"item_code": code} for row, code in zip(rows(3), worked_out, strict=False)]
     own, known = len(records) - 3, len(read().all())
@@ -347,7 +349,7 @@ def test_a_whole_districts_list_is_imported_and_again_without_doubles(run, repli
         assert read().get(code).description["official_code"] == code
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.skipif(not REAL_LIST.is_file(), reason=f"{REAL_LIST} is not here")
 def test_the_real_districts_list(run):
     first = run("import", str(REAL_LIST))

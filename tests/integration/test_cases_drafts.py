@@ -34,7 +34,7 @@ from services.cases.drafts import commands as drafts
 from services.cases.drafts import handover, queries
 from services.cases.drafts.domain import KEPT, MOST_DRAFTS, REMINDED_BEFORE
 from services.cases.joint import commands as joint_commands
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.transactions import opened, transaction
 
 CATALOGUE = shipped()
@@ -295,7 +295,7 @@ def test_a_draft_that_is_begun_or_saved_while_its_form_is_filed_does_not_stay(al
             drafts.save_draft(tx, draft, ITEM, {"full_name": "李"}, 0)
             filed = other.submit(alice.file_form, draft, EXAMPLE)
             wait_until("the filing waits", lambda: alice._do(lambda tx: tx.session.execute(waiting).scalar_one()))
-        assert filed.result(20)["status"] == "submitted"
+        assert filed.result(SLOW)["status"] == "submitted"
     assert alice.list() == []
 
 

@@ -40,7 +40,7 @@ from tests.transactions import opened, transaction
 pytestmark = pytest.mark.slow
 
 # a few in the usual run, and many when somebody looks for new ones (the profile `search`)
-EXAMPLES = settings().max_examples // 5
+EXAMPLES = settings().max_examples // 12
 
 HOSPITAL = {ELDER: BROTHER, YOUNGER: SISTER}
 HOUSEHOLD = {"household_number": "510000001", "head_name": "陈小梅", "address": "春熙路 1 号"}

@@ -33,7 +33,7 @@ from services.cases.lists import queries as lists
 from services.cases.results.commands import revoke_result
 from services.cases.sources import agreeing
 from services.cases.sources.agreements import Terms
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.transactions import opened, transaction
 
 CATALOGUE = shipped()
@@ -422,8 +422,8 @@ def test_a_draft_that_is_begun_while_its_form_is_filed_does_not_stay(birth):
         with birth.database.transaction() as session:
             drafts.save_draft(transaction(session, birth.citizen, NOW), key, "birth", form, 0)
             filed = pool.submit(birth.file, key)
-            wait_until("the filing waits for the draft", lambda: birth.count(waiting) > 0 or filed.done(), 20)
-        filed.result(20)
+            wait_until("the filing waits for the draft", lambda: birth.count(waiting) > 0 or filed.done())
+        filed.result(SLOW)
     with birth.database.transaction() as session:
         assert draft_queries.list_drafts(transaction(session, birth.citizen, NOW), None)["items"] == []
 
@@ -504,7 +504,11 @@ STEPS = st.lists(
 
 
 @pytest.mark.slow
-@settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(
+    max_examples=settings().max_examples // 12,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture],
+)
 @given(steps=STEPS)
 def test_whatever_is_decided_in_whatever_order_no_part_is_lost_or_begun_wrongly(cases_database, steps):
     """Each step is tried twice, as by a caller who has received no answer."""

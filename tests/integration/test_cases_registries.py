@@ -43,7 +43,7 @@ from services.cases.sources import commands as sources
 from services.cases.sources.agreements import Terms
 from services.cases.sources.tables import registry_questions
 from services.cases.views import entry_view
-from tests.processes import Failpoint, kill, running, wait_until
+from tests.processes import SLOW, Failpoint, kill, running, wait_until
 from tests.seals import KEY, SEALS
 from tests.transactions import ID_NUMBER, opened, transaction
 
@@ -159,7 +159,7 @@ def serving(register):
     yield f"http://127.0.0.1:{server.server_address[1]}"
     server.shutdown()
     server.server_close()
-    thread.join(5)
+    thread.join(SLOW)
 
 
 @pytest.fixture(scope="module")
@@ -661,7 +661,7 @@ def test_the_process_asks_also_after_it_was_killed(hall, servers, tmp_path):
     with running(["services.cases.registries"], own) as process:
         wait_until("it is answered", lambda: hall.row(question).outcome == "provided")
         process.terminate()
-        assert process.wait(30) == 0
+        assert process.wait(SLOW) == 0
     assert hall.register.others["/hospital"].asked.count(row.id) == 2
     assert hall.status(question) == "provided"
 

@@ -12,6 +12,7 @@ import pytest
 from onehall.local.evidence_registers import HOSPITAL_SECRET
 from onehall.local.registry import Register, make_server
 from tests.command_line import call_command
+from tests.processes import SLOW
 
 KIND = "birth-medical-certificate"
 
@@ -36,7 +37,7 @@ def url():
     yield f"http://127.0.0.1:{server.server_address[1]}"
     server.shutdown()
     server.server_close()
-    thread.join(5)
+    thread.join(SLOW)
 
 
 @pytest.fixture

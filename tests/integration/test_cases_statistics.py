@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
+from chassis import history
 from chassis.working_days import LOCAL
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
@@ -21,7 +22,7 @@ from services.cases.work.states import OPEN
 from tests.transactions import transaction
 
 CATALOGUE = shipped()
-NOW = datetime.now(UTC).replace(microsecond=0)
+NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
 
@@ -58,6 +59,10 @@ class Office:
     def publish(self, at=NOW):
         """Mark the department's events as published at the time `at`, as the relay does. They get positions in the
         order of their ids."""
+        month = at.astimezone(UTC).date().replace(day=1)
+        if self.session.scalar(text("SELECT to_regclass(:name) IS NULL"), {"name": history.partition(month)}):
+            for statement in history.make_partition(month):
+                self.session.connection.cursor().execute(statement)
         rows = self.session.execute(
             text("SELECT id FROM outbox WHERE position IS NULL AND routing_key LIKE '%.' || :d || '.%' ORDER BY id"),
             {"d": self.name},

@@ -26,6 +26,7 @@ from services.cases.lists import assigning, next_case, officers, worklist
 from services.cases.progress import queries as progress
 from services.cases.work import states
 from services.cases.work.clock import RULES
+from tests.processes import SLOW
 from tests.transactions import transaction
 
 CATALOGUE = shipped()
@@ -701,7 +702,7 @@ def test_officers_who_take_the_next_case_at_the_same_moment_get_different_ones(w
             return next_case.take_next_work(transaction(session, officer, at), after)
 
     def take_together(officer):
-        together.wait(10)
+        together.wait(SLOW)
         return take(officer)
 
     def looking(number, reader=OFFICER):

@@ -14,7 +14,7 @@ from tests.processes import Failpoint, kill, running, wait_until
 RELAY = ["chassis.relay", "cases"]
 SUBMITTED, ACCEPTED = "case.submitted", "case.accepted"
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("no_subscriptions")]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -62,39 +62,6 @@ def judged(events, *changes):
     change."""
     types = [SUBMITTED, ACCEPTED] * len(changes)
     return [id_ for at, (id_, type_) in enumerate(events) if type_ == types[sum(at >= change for change in changes)]]
-
-
-def test_one_place_in_the_history_separates_both_filters_while_others_file(servers, amqp_uri, subscription, published):
-    writer = Writer(subscription, subscription.file_both)
-    with running(RELAY, servers.environment), writer.writing():
-        subscription.go_live()
-        subscription.take()
-        heard_from = len(writer.filed)
-        wait_until("some are filed before", lambda: len(writer.filed) > heard_from + 20)
-        before = list(writer.filed)
-        subscription.change(ACCEPTED)
-        answered = len(writer.filed)
-        wait_until("more is filed after", lambda: len(writer.filed) > answered + 40)
-        writer.stop()
-        wait_until("all is published", lambda: len(published()) == len(writer.filed))
-        events = published()
-        place_of = {id_: place for place, (id_, _) in enumerate(events)}
-        types = dict(events)
-        # either filter may decide about the events of the transaction that was open during the change
-        first, last = place_of[before[-1]] + 1, place_of[writer.filed[answered + 2]]
-        live = place_of[subscription.take()[0]]
-
-        def is_whole():
-            heard = subscription.take()
-            former = [place_of[id_] for id_ in heard if types[id_] == SUBMITTED]
-            later = [place_of[id_] for id_ in heard if types[id_] == ACCEPTED]
-            if not later:
-                return False
-            changes = range(max(first, former[-1] + 1), min(last, later[0]) + 1)
-            return any(heard == judged(events[live:], change - live) for change in changes)
-
-        wait_until("all is heard, once and in order", is_whole)
-        assert bound(servers, amqp_uri, subscription) == [ACCEPTED]
 
 
 def test_what_was_committed_before_a_change_obeys_the_former_filter_though_nobody_could_publish_it(
@@ -146,7 +113,7 @@ def test_a_change_of_a_subscription_that_is_gone_holds_up_nobody(servers, cases_
 def test_a_change_that_takes_too_long_holds_up_nobody(servers, amqp_uri, cases_database, subscription, published):
     waits = text("SELECT count(*) FROM pg_locks WHERE relation = 'queue_positions'::regclass AND NOT granted")
     # the lock stops the relay at its next poll of the queues
-    with running(RELAY, servers.environment):
+    with running(["tests.integration.impatient_relay", "cases"], servers.environment):
         subscription.go_live()
         with cases_database.transaction() as session:
             session.execute(text("LOCK TABLE queue_positions IN EXCLUSIVE MODE"))
@@ -160,32 +127,6 @@ def test_a_change_that_takes_too_long_holds_up_nobody(servers, amqp_uri, cases_d
         subscription.file_both()
         wait_until("all is published", lambda: len(published()) == 4)
         wait_until("it goes on", lambda: subscription.take()[-1:] == [published()[3][0]])
-
-
-def test_one_that_still_gets_the_history_gets_the_rest_by_the_former_filter(servers, subscription, published):
-    for _ in range(300):
-        subscription.file_both()
-    subscription.begin(0)
-    subscription.change(ACCEPTED)
-    with running(RELAY, servers.environment):
-        subscription.file_both()
-        wait_until("it is live", subscription.is_live)
-        subscription.file_both()
-        wait_until("all is published", lambda: len(published()) == 604)
-        wait_until("each obeys its filter", lambda: subscription.take() == judged(published(), 600))
-
-
-def test_a_lost_queue_gets_what_was_not_handled_by_the_filter_of_its_time(servers, subscription, published):
-    with running(RELAY, servers.environment):
-        subscription.go_live()
-        for _ in range(5):
-            subscription.file_both()
-        subscription.change(ACCEPTED)
-        for _ in range(5):
-            subscription.file_both()
-        wait_until("all is published", lambda: len(published()) == 20)
-        subscription.connection.channel().queue_delete(subscription.queue.name)
-        wait_until("nothing is lost", lambda: firsts(subscription.take()) == judged(published(), 10))
 
 
 def test_a_range_keeps_the_filter_with_which_it_was_asked_for(servers, subscription, published):
@@ -204,3 +145,63 @@ def test_a_range_keeps_the_filter_with_which_it_was_asked_for(servers, subscript
         subscription.repeat(positions[0] - 1, positions[-1])
         accepted = [id_ for id_, type_ in published() if type_ == ACCEPTED]
         wait_until("the next one obeys the new filter", lambda: subscription.take() == live * 2 + accepted)
+
+
+def test_one_place_in_the_history_separates_both_filters_while_others_file(
+    relay, servers, amqp_uri, subscription, published
+):
+    writer = Writer(subscription, subscription.file_both)
+    with writer.writing():
+        subscription.go_live()
+        subscription.take()
+        heard_from = len(writer.filed)
+        wait_until("some are filed before", lambda: len(writer.filed) > heard_from + 20)
+        before = list(writer.filed)
+        subscription.change(ACCEPTED)
+        answered = len(writer.filed)
+        wait_until("more is filed after", lambda: len(writer.filed) > answered + 40)
+        writer.stop()
+        wait_until("all is published", lambda: len(published()) == len(writer.filed))
+        events = published()
+        place_of = {id_: place for place, (id_, _) in enumerate(events)}
+        types = dict(events)
+        # either filter may decide about the events of the transaction that was open during the change
+        first, last = place_of[before[-1]] + 1, place_of[writer.filed[answered + 2]]
+        live = place_of[subscription.take()[0]]
+
+        def is_whole():
+            heard = subscription.take()
+            former = [place_of[id_] for id_ in heard if types[id_] == SUBMITTED]
+            later = [place_of[id_] for id_ in heard if types[id_] == ACCEPTED]
+            if not later:
+                return False
+            changes = range(max(first, former[-1] + 1), min(last, later[0]) + 1)
+            return any(heard == judged(events[live:], change - live) for change in changes)
+
+        wait_until("all is heard, once and in order", is_whole)
+        assert bound(servers, amqp_uri, subscription) == [ACCEPTED]
+
+
+def test_a_lost_queue_gets_what_was_not_handled_by_the_filter_of_its_time(relay, subscription, published):
+    subscription.go_live()
+    for _ in range(5):
+        subscription.file_both()
+    subscription.change(ACCEPTED)
+    for _ in range(5):
+        subscription.file_both()
+    wait_until("all is published", lambda: len(published()) == 20)
+    subscription.connection.channel().queue_delete(subscription.queue.name)
+    wait_until("nothing is lost", lambda: firsts(subscription.take()) == judged(published(), 10))
+
+
+def test_one_that_still_gets_the_history_gets_the_rest_by_the_former_filter(servers, subscription, published):
+    for _ in range(300):
+        subscription.file_both()
+    subscription.begin(0)
+    subscription.change(ACCEPTED)
+    with running(RELAY, servers.environment):
+        subscription.file_both()
+        wait_until("it is live", subscription.is_live)
+        subscription.file_both()
+        wait_until("all is published", lambda: len(published()) == 604)
+        wait_until("each obeys its filter", lambda: subscription.take() == judged(published(), 600))

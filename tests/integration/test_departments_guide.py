@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import signal
 import sqlite3
+import sys
 from contextlib import closing
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -16,6 +17,7 @@ from tests.installed.environments import Environment
 from tests.integration.subscribing import Command, Queue, event
 from tests.processes import wait_until
 from tests.provider import Provider
+from tests.variants import long
 
 pytestmark = pytest.mark.slow
 
@@ -35,6 +37,7 @@ def sample() -> str:
     return found[1]
 
 
+@pytest.mark.long
 def test_it_has_no_fault_that_a_strict_type_checker_finds(
     environment: Environment, sample: str, tmp_path: Path
 ) -> None:
@@ -43,8 +46,13 @@ def test_it_has_no_fault_that_a_strict_type_checker_finds(
     assert environment.type_faults(program) == ""
 
 
+@pytest.fixture(params=["checkout", long("installed")])
+def python(request: pytest.FixtureRequest) -> str:
+    return sys.executable if request.param == "checkout" else str(request.getfixturevalue("environment").python)
+
+
 def test_it_does_its_work_once_though_its_database_is_away(
-    environment: Environment, sample: str, amqp_uri: str, queue: Queue, tmp_path: Path
+    python: str, sample: str, amqp_uri: str, queue: Queue, tmp_path: Path
 ) -> None:
     account, database = urlsplit(amqp_uri), tmp_path / "cases"
     first = event(0)
@@ -67,7 +75,7 @@ def test_it_does_its_work_once_though_its_database_is_away(
             program = sample.replace(
                 "    subscriber.run(", "    database.execute('PRAGMA busy_timeout = 1')\n    subscriber.run("
             )
-            arguments = (str(environment.python), "-c", program)
+            arguments = (python, "-c", program)
             command = Command(amqp_uri, program=arguments, ONEHALL_CLIENT_SECRET="secret")
             wait_until("it reads", lambda: queue.readers() == 1)
             wait_until("all are handled", lambda: steps(database) == ["N-0", "N-1", "N-0"])

@@ -18,7 +18,7 @@ from gateway.styles.node import node
 from onehall.local.state import ROOT
 from tests.integration.subscribing import Proxy, Queue, event, numbers
 from tests.node import MODULES
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.provider import Provider
 
 GUIDE = ROOT / "docs" / "departments-javascript.md"
@@ -129,7 +129,7 @@ def test_each_event_is_handled_once_and_in_order_over_renewals_a_lost_line_and_a
     with department.running() as process:
         wait_until("all are handled", department.has_handled(*numbers(200)))
         process.send_signal(signal.SIGTERM)
-        assert process.communicate(timeout=30)[0] == "ended\n"
+        assert process.communicate(timeout=SLOW)[0] == "ended\n"
     wait_until("all are acknowledged", lambda: queue.count() == 0)
     assert queue.dead() == []
 
@@ -172,7 +172,7 @@ def test_at_the_end_the_event_under_way_is_finished_and_acknowledged(department:
         wait_until("it is at work", lambda: department.told("attempts") == ["N-0"])
         process.send_signal(signal.SIGTERM)
         slow.unlink()
-        assert process.communicate(timeout=30)[0] == "ended\n"
+        assert process.communicate(timeout=SLOW)[0] == "ended\n"
     assert process.returncode == 0
     assert department.told("handled") == ["N-0"]
     wait_until("only the other one waits", lambda: queue.count() == 1)
@@ -190,5 +190,5 @@ def test_a_consumer_that_the_broker_cancels_begins_anew(department: Department, 
 def test_who_is_refused_at_the_start_is_told_so(department: Department, provider: Provider) -> None:
     provider.refuse("invalid_client")
     with department.running() as process:
-        assert process.wait(30) == 1
+        assert process.wait(SLOW) == 1
     assert any("invalid_client" in line for line in department.told("errors"))

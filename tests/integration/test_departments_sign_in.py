@@ -7,12 +7,13 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 from urllib.parse import quote, urlsplit
 
 import httpx2
 import pytest
 
-from departments import AccessRefused, ClientCredentials, InvalidAddress, Subscriber, feed
+from departments import AccessRefused, ClientCredentials, InvalidAddress, Subscriber, credentials, feed, renewal
 from onehall.local.platform import Platform
 from tests.integration.subscribing import Command, Department, Proxy, Queue, event, numbers, running
 from tests.processes import wait_until
@@ -161,9 +162,17 @@ def test_a_handler_that_takes_longer_than_a_token_keeps_its_event(
 
 @pytest.mark.slow
 def test_a_provider_that_is_away_is_waited_for_until_the_token_ends_and_longer(
-    queue: Queue, proxy: Proxy, provider: Provider, client: ClientCredentials, caplog: pytest.LogCaptureFixture
+    queue: Queue,
+    proxy: Proxy,
+    provider: Provider,
+    client: ClientCredentials,
+    caplog: pytest.LogCaptureFixture,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    provider.lifetime = 9
+    clock = SimpleNamespace(monotonic=lambda: 0.0)
+    monkeypatch.setattr(credentials, "time", clock)
+    monkeypatch.setattr(renewal, "_RETRY_SECONDS", (0.1,))
+    provider.lifetime = 1
     department = Department()
     with running(Subscriber(without_account(proxy.uri), queue.name, credentials=client), department):
         wait_until("the reader reads", lambda: queue.readers() == 1)
@@ -171,6 +180,7 @@ def test_a_provider_that_is_away_is_waited_for_until_the_token_ends_and_longer(
         wait_until("the first renewal failed", lambda: "trying again until the access token expires" in caplog.text)
         queue.put(event(0))
         wait_until("it is handled meanwhile", lambda: department.handled == ["N-0"])
+        clock.monotonic = lambda: 1.0
         wait_until("the token has ended", lambda: "the access token has expired" in caplog.text)
         queue.put(event(1))
         provider.come_back()

@@ -32,8 +32,8 @@ from departments import (
 )
 from departments.credentials import AccessToken
 from departments.feed import Feed
-from tests.integration.subscribing import WITHIN_SECONDS, Command, Department, Proxy, Queue, event, numbers, running
-from tests.processes import wait_until
+from tests.integration.subscribing import Command, Department, Proxy, Queue, event, numbers, running
+from tests.processes import SLOW, wait_until
 
 
 def test_events_come_in_order_and_leave_the_queue(amqp_uri: str, queue: Queue) -> None:
@@ -297,7 +297,7 @@ def test_of_two_programs_that_connect_at_the_same_moment_one_reads(
     overlaps: list[str] = []
 
     def begin_together(*arguments: Any, **options: Any) -> str:
-        together.wait(WITHIN_SECONDS)
+        together.wait(SLOW)
         return begin(*arguments, **options)
 
     def handle(envelope: Envelope) -> None:
@@ -339,7 +339,7 @@ def test_events_that_the_broker_has_taken_back_are_left_to_the_other_program(
     first, second, may_end = Department(), Department(), threading.Event()
 
     def handle(envelope: Envelope) -> None:
-        may_end.wait(WITHIN_SECONDS)
+        may_end.wait(SLOW)
         first(envelope)
 
     parts = urlsplit(proxy.uri)
@@ -475,7 +475,7 @@ def test_what_nobody_read_stays_in_the_queue(amqp_uri: str, queue: Queue) -> Non
     assert command.process.stdout
     command.process.stdout.close()
     queue.put(event(1), event(2))
-    assert command.process.wait(WITHIN_SECONDS) == 1
+    assert command.process.wait(SLOW) == 1
     wait_until("what was not read is in the queue again", lambda: queue.count() == 2)
     assert command.process.stderr
     command.process.stderr.close()

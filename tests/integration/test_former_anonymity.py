@@ -20,7 +20,7 @@ from services.rating.encounters.anonymity import hash_of
 from services.rating.store import insert_invitation
 from tests.former_databases import stored_before
 from tests.nights import NIGHT, pass_night
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.rating_transactions import rating_transaction
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -118,7 +118,7 @@ def test_the_upgrade_waits_for_what_the_former_version_has_begun(former, people)
             upgrade = beside.submit(migrate, "rating")
             wait_until("the upgrade waits", lambda: count(former, WAITING))
             session.execute(text("UPDATE encounters SET is_rated = is_rated"))
-        upgrade.result(60)
+        upgrade.result(SLOW)
     assert count(former, "rated_anonymously") == 0
     assert count(former, "encounters") == len(people) + OTHERS
 

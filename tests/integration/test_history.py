@@ -12,7 +12,6 @@ from chassis.relay.retention import Retention
 from tests.processes import running, wait_until
 
 RELAY = ["chassis.relay", "rating"]
-OLD = history.after(datetime.now(UTC).date(), -7)
 
 UNPUBLISHED = "SELECT count(*) FROM outbox WHERE position IS NULL"
 OPEN_REPLAYS = "SELECT count(*) FROM replays WHERE finished_at IS NULL"
@@ -36,7 +35,7 @@ def this_month():
     return datetime.now(UTC).date().replace(day=1)
 
 
-def make_old_month(cursor, month=OLD):
+def make_old_month(cursor, month):
     for statement in history.make_partition(month):
         cursor.execute(statement)
 
@@ -73,15 +72,15 @@ def test_the_months_to_come_are_made(servers, cursor):
 
 @pytest.mark.slow
 def test_a_month_older_than_is_kept_is_published_then_dropped_and_positions_go_on(servers, cursor):
-    # other tests may have left unpublished events
+    month = history.after(this_month(), -7)
     before = last_position(cursor) + fetch(cursor, UNPUBLISHED)
-    make_old_month(cursor)
-    file(cursor, OLD, 3)
+    make_old_month(cursor, month)
+    file(cursor, month, 3)
     with running(RELAY, servers.environment):
         wait_until("it is published", lambda: all_is_published(cursor))
         wait_until("no queue waits for it", lambda: fetch(cursor, OPEN_REPLAYS) == 0)
     with running(RELAY, servers.environment, ONEHALL_HISTORY_MONTHS="6"):
-        wait_until("it is dropped", lambda: history.partition(OLD) not in partitions(cursor))
+        wait_until("it is dropped", lambda: history.partition(month) not in partitions(cursor))
         assert fetch(cursor, "SELECT dropped FROM history") == before + 3
         file(cursor, this_month())
         wait_until("it is published", lambda: all_is_published(cursor))
@@ -89,7 +88,7 @@ def test_a_month_older_than_is_kept_is_published_then_dropped_and_positions_go_o
 
 
 def test_an_old_month_with_an_event_that_is_not_published_is_kept(servers, cursor):
-    month = history.after(OLD, -2)
+    month = history.after(this_month(), -9)
     make_old_month(cursor, month)
     file(cursor, month)
     Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=6).keep()
@@ -110,7 +109,7 @@ def test_replays_that_finished_long_ago_are_forgotten(servers, cursor):
 
 @pytest.mark.slow
 def test_without_a_setting_everything_is_kept(servers, cursor):
-    month = history.after(OLD, -1)
+    month = history.after(this_month(), -8)
     make_old_month(cursor, month)
     file(cursor, month)
     with running(RELAY, servers.environment):

@@ -25,7 +25,7 @@ from tests.command_line import call_command
 from tests.former_databases import new_database
 from tests.integration import identity_driver
 from tests.integration.identity_driver import BASE, COOKIE_KEY, Driver, header_of
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 
 CACHED = timedelta(minutes=5)
 """How long the gateway and HTTP caches keep the published keys."""
@@ -181,7 +181,7 @@ def test_a_rotation_under_load_refuses_no_token(driver):
     finally:
         stop.set()
         for thread in threads:
-            thread.join(20)
+            thread.join(SLOW)
     assert failures == []
     assert len(set(done)) == 3, "all three keys have signed"
 

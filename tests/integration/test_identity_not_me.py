@@ -29,7 +29,7 @@ from tests.authenticators import Authenticator
 from tests.integration.identity_driver import PASSWORD, Driver
 from tests.integration.test_identity_names import new_phone
 from tests.integration.test_identity_second_factor import sent_code
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 
 HOST, ORIGIN = "hall.example", "https://hall.example"
 WAITS_FOR_ME = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
@@ -63,7 +63,7 @@ def while_refused(d: Driver, act: Callable[[], Any]) -> Any:
             refusing.refuse_own(d.tx(session), d.session or "", notice)
             acting = pool.submit(act)
             wait_until("it waits", lambda: session.execute(WAITS_FOR_ME).scalar_one())
-        return acting.result(10)
+        return acting.result(SLOW)
 
 
 def refuse_during(d: Driver, act: Act) -> None:
@@ -74,7 +74,7 @@ def refuse_during(d: Driver, act: Act) -> None:
             act(session)
             answering = pool.submit(within, d, refusing.refuse_own, d.session, notice)
             wait_until("it waits", lambda: session.execute(WAITS_FOR_ME).scalar_one())
-        answering.result(10)
+        answering.result(SLOW)
 
 
 def left(d: Driver) -> list[str]:

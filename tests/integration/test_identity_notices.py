@@ -23,7 +23,7 @@ from services.identity.sessions import commands as sessions
 from services.identity.sessions.tables import logout_notices
 from services.identity.tables import browser_sessions
 from tests.integration.identity_driver import BASE, COOKIE_KEY, claims_of, header_of, race
-from tests.processes import Failpoint, kill, running, wait_until
+from tests.processes import SLOW, Failpoint, kill, running, wait_until
 
 URI = "https://rp.example/logout?x=y"
 
@@ -202,7 +202,9 @@ def test_a_client_that_refuses_the_token_is_not_asked_again(driver):
     assert waiting(driver, client.id) == []
 
 
-@pytest.mark.parametrize("answer", [500, 503, 404, 302, Result(datetime.now(UTC), 1, error="host-not-found")])
+@pytest.mark.parametrize(
+    "answer", [500, 503, 404, 302, Result(datetime(2026, 3, 2, tzinfo=UTC), 1, error="host-not-found")]
+)
 def test_whatever_else_is_tried_again_later_by_a_token_of_its_own(driver, answer):
     client, _ = told(driver)
     sign_out(driver)
@@ -338,5 +340,5 @@ def test_the_process_tells_a_client_over_tls_also_after_it_was_killed(webhook_se
     with running(SENDER, own(webhook_settings)) as process:
         wait_until("the client is told", lambda: waiting(driver, client) == [])
         process.terminate()
-        assert process.wait(30) == 0
+        assert process.wait(SLOW) == 0
     assert len(endpoint.received) == 2

@@ -20,7 +20,7 @@ from services.identity.signing_in import by_passkey, required_factor
 from services.identity.signing_in.browser import Browser
 from tests.authenticators import IS_COPIED, MAY_BE_COPIED, PRESENT, VERIFIED, Authenticator
 from tests.integration.identity_driver import claims_of, race
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 
 HOST, ORIGIN = "hall.example", "https://hall.example"
 WAITS_FOR_ME = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
@@ -128,7 +128,7 @@ def test_the_answer_this_was_not_me_does_not_fail_because_somebody_signs_in(owne
 
         monkeypatch.setattr(by_passkey, "open_session", while_answering)
         owner.finish(begun["ceremony"], owner.key.get(begun["options"]))
-        answers[0].result(10)
+        answers[0].result(SLOW)
     assert owner.kept == []
 
 

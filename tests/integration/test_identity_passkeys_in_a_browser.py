@@ -2,14 +2,15 @@
 
 import pyotp
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
+from tests.e2e.conftest import accessibility_check  # noqa: F401
 from tests.e2e.test_pages import browser, needs_chromium, press, require_for_everybody, say, sign_in, visiting  # noqa: F401
 from tests.integration.door import open_door
 from tests.integration.identity_driver import PASSWORD
 from tests.integration.test_identity_second_factor import Owner
+from tests.variants import languages
 
 pytestmark = [needs_chromium, pytest.mark.slow]
 
@@ -131,7 +132,6 @@ def test_everything_but_passkeys_works_without_scripts(browser, base, driver):  
 def test_staff_set_up_a_second_factor_before_they_come_in_and_keep_it(browser, seeded, driver):  # noqa: F811
     officer = driver.register(roles=("officer",), department="civil-affairs")
     with open_door(seeded, "production") as door, visiting(browser, door) as page:
-        page.add_init_script(AXE_SCRIPT)
         come_as(page, officer)
         expect(page.get_by_text(say("factor.required-choice"))).to_be_visible()
         require_for_everybody(page, "en")
@@ -157,11 +157,10 @@ def test_staff_set_up_a_passkey_before_they_come_in(browser, seeded, driver):  #
         expect_security(page)
 
 
-@pytest.mark.parametrize("language", CATALOGUES)
+@languages
 def test_the_pages_are_for_everybody(browser, base, signed_in, language):  # noqa: F811
     owner = Owner(signed_in)
     with visiting(browser, base, language) as page:
-        page.add_init_script(AXE_SCRIPT)
         come_as(page, signed_in.account)
         page.locator("#code").wait_for()
         require_for_everybody(page, language)

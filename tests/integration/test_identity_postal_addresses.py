@@ -70,7 +70,8 @@ def test_it_cannot_be_read_in_the_database_and_is_gone_with_the_account(driver):
     about = {"subject": driver.account.subject}
     with driver.database.transaction() as session:
         [sealed] = session.execute(rows, about).scalars()
-    assert b"Heide" not in bytes(sealed)
+    assert b"Erika Mustermann" not in bytes(sealed)
+    assert b"Heidestra" not in bytes(sealed)
     closing.close_account(driver.as_call(), PASSWORD)
     with driver.database.transaction() as session:
         assert session.execute(rows, about).all() == []

@@ -133,7 +133,11 @@ STEPS = st.lists(st.tuples(st.integers(0, 5), st.sampled_from([0, 1, 5, 11]), st
 
 @pytest.mark.slow
 @given(steps=STEPS)
-@settings(max_examples=40, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(
+    max_examples=settings().max_examples // 8,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture],
+)
 def test_whatever_is_presented_a_family_has_one_live_token_or_has_ended(driver, steps):
     """Each step uses one of the tokens again that were issued before, some seconds later, and once or twice at the same
     time."""

@@ -23,7 +23,7 @@ from contracts.envelope import Envelope
 from contracts.events import CaseClosed
 from tests.command_line import run_command
 from tests.integration.test_bus import QUEUE
-from tests.processes import kill, wait_until
+from tests.processes import SLOW, kill, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -43,7 +43,7 @@ class Replicas:
     def parked(self) -> float:
         """Return how many events are parked, according to the metrics. Each replica counts them at another time, so
         take the larger number."""
-        pages = [httpx2.get(f"http://127.0.0.1:{port}/metrics").text for port in self.ports]
+        pages = [httpx2.get(f"http://127.0.0.1:{port}/metrics", timeout=SLOW).text for port in self.ports]
         lines = [line for page in pages for line in page.splitlines() if line.startswith("onehall_inbox_parked{")]
         return max((float(line.split()[-1]) for line in lines), default=0)
 

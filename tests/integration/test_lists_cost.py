@@ -59,7 +59,7 @@ from tests.statements import counting
 from tests.transactions import transaction
 
 CATALOGUE = shipped()
-NOW = datetime.now(UTC)
+NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)
 ME = str(uuid.uuid4())
 CITIZEN = Actor(subject=ME, client="web")
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))

@@ -17,6 +17,7 @@ from contracts.topology import SERVICES
 from onehall.local.platform import Platform
 from tests.former_databases import empty_database
 from tests.new_databases import read_out
+from tests.variants import long
 
 Empty = Callable[[str], str]
 
@@ -80,7 +81,7 @@ class Killed(Exception):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("service", SERVICES)
+@pytest.mark.parametrize("service", [name if name == "notify" else long(name) for name in SERVICES])
 def test_a_migration_goes_on_wherever_it_was_interrupted(
     service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
 ) -> None:

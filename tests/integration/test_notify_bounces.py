@@ -28,6 +28,7 @@ from tests import dovecot
 from tests.bounces import ADDRESS, complaint, report
 from tests.dovecot import PASSWORD, USER, Dovecot
 from tests.post_office import Directory, MailServer, Office
+from tests.variants import long
 
 LARGE = b"Subject: holidays\r\n\r\n" + (b"A" * 76 + b"\r\n") * 270_000
 STRANGE = (
@@ -249,7 +250,8 @@ def test_a_refusal_at_sending_marks_the_address(hall):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("changed", [{"imap_password": "wrong"}, {"imap_folder": 'no "such\\'}])
+# Dovecot delays the next sign-ins for seconds after a wrong password
+@pytest.mark.parametrize("changed", [long({"imap_password": "wrong"}), {"imap_folder": 'no "such\\'}])
 def test_a_mailbox_that_does_not_open_says_so(hall, changed):
     with pytest.raises(MailboxAway):
         hall.reader_of(**changed).turn()

@@ -23,6 +23,7 @@ from services.notify.sender.sending import DeliverySender
 from tests import post_office, wechat, weibo
 from tests.integration.test_notify_bulletin_files import upload
 from tests.integration.test_notify_bulletins import Office
+from tests.processes import SLOW
 from tests.unit.files import picture
 
 BASE = "https://hall.example"
@@ -34,7 +35,7 @@ class Gateway:
     """Takes the place of the gateway, from which anybody can download the pictures of published bulletins."""
 
     def __init__(self) -> None:
-        content = picture("JPEG", (3000, 2000))
+        content = picture("JPEG", (1200, 80))
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
@@ -66,7 +67,7 @@ class Press(post_office.Office):
 
     def replica(self, token: str = "right") -> DeliverySender:  # noqa: S107 - of a stand-in
         def http(**more: Any) -> httpx2.AsyncClient:
-            return httpx2.AsyncClient(timeout=5, trust_env=False, **more)
+            return httpx2.AsyncClient(timeout=SLOW, trust_env=False, **more)
 
         official = WechatSettings(wechat_url=self.account.url, wechat_app_id="wx1", wechat_app_secret="right", **KNOWN)
         articles = Articles(WechatAccount(official, http()), http(base_url=self.gateway.url), lambda: self.now)

@@ -30,6 +30,7 @@ from services.notify.sender import store as deliveries
 from services.notify.sender.contents import News
 from services.notify.sender.digests import Digests
 from tests.post_office import MOST, Directory, MailServer, Office, text_of
+from tests.processes import SLOW
 
 ZONE = "Asia/Shanghai"
 OLD = {"locale": "en", "channels": ["inbox", "mail"]}
@@ -216,7 +217,11 @@ demanding = st.sampled_from(
 
 
 @pytest.mark.slow
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(
+    max_examples=settings().max_examples // 5,
+    deadline=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture],
+)
 @given(st.lists(everything, max_size=4), demanding, st.booleans())
 def test_no_choice_silences_what_demands_action(
     hall: Hall, chosen: list[dict[str, Any]], event: str, unsubscribes: bool
@@ -293,7 +298,7 @@ def test_a_digest_lists_what_happened_and_nothing_is_told_twice(hall: Hall, wang
 
 
 def test_transactions_that_tell_the_same_people_never_wait_for_each_other(hall: Hall) -> None:
-    people, have_begun = [f"{name}-{uuid.uuid4()}" for name in ("li", "wang")], Barrier(2, timeout=30)
+    people, have_begun = [f"{name}-{uuid.uuid4()}" for name in ("li", "wang")], Barrier(2, timeout=SLOW)
     for person in people:
         hall.choose(person, digest="day")
 

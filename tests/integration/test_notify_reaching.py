@@ -23,7 +23,7 @@ from services.notify.letters import commands as letters
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Claim, Outcome
 from services.notify.sender.sending import Attempt
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.town import ASKED, HAPPENED, OFFICER, REFUSED, REOPENED, Town
 
 WAITS = "correction_requested"
@@ -202,7 +202,7 @@ def test_a_letter_follows_when_mail_and_text_message_fail_at_the_same_moment(tow
             ways[0](town, session, claims[MAIL])
             other = pool.submit(end, SMS, ways[1])
             wait_until("the other one has ended or waits", lambda: other.done() or is_waiting())
-        other.result(30)
+        other.result(SLOW)
     assert f"{ASKED} letter" in town.deliveries(wang)
 
 

@@ -15,6 +15,7 @@ from services.notify.channels.base import Deferred, Message, Refused
 from services.notify.channels.robots import Robots, RobotSettings
 from services.notify.wording import Text
 from tests.json_server import JsonServer
+from tests.processes import SLOW
 
 NOW = 1_800_000_000
 SECRET = "SECabc"
@@ -94,7 +95,7 @@ FEISHU = f"/open-apis/bot/v2/hook/1#{SECRET}"
 
 def send(chat, path, text="A case came to your department"):
     async def send_one():
-        robots = Robots(httpx2.AsyncClient(timeout=5, trust_env=False), lambda: NOW)
+        robots = Robots(httpx2.AsyncClient(timeout=SLOW, trust_env=False), lambda: NOW)
         try:
             address = chat.server.url + path
             await robots.send(Message("1", address, "en", Text("s", text), datetime.now(UTC), "work.given"))

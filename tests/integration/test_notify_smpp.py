@@ -29,11 +29,11 @@ from services.notify.sender.contents import News
 from services.notify.sender.receiving import Receiving
 from services.notify.wording import Text
 from tests.post_office import Directory, Office, choose_sms
+from tests.processes import SLOW
 from tests.smsc import PARTS, Smsc
 from tests.streams import serving
 
 WANG = "+8613800000001"
-SECONDS = 30
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ def message(text: str, number: str = WANG) -> Message:
 
 async def until(holds: Callable[[], object]) -> None:
     """Wait until the function `holds` returns true. Meanwhile the event loop continues to run."""
-    async with asyncio.timeout(SECONDS):
+    async with asyncio.timeout(SLOW):
         while not holds():
             await asyncio.sleep(0.01)  # look again soon, and do not guess how long it takes
 

@@ -24,7 +24,7 @@ from services.notify.sender.contents import Codes, News
 from services.notify.sender.sending import DeliverySender
 from tests.code_office import Book
 from tests.post_office import Directory, MailServer, Office
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.statements import counting
 
 MOST_STATEMENTS = 7
@@ -44,7 +44,7 @@ class SlowDirectory(Directory):
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         found = super().contacts(subjects)
-        assert self.is_awake.wait(30)
+        assert self.is_awake.wait(SLOW)
         return found
 
 
@@ -92,7 +92,7 @@ class Post(Office):
                 yield lambda method: loop.call_soon_threadsafe(method, self.replica)
             finally:
                 loop.call_soon_threadsafe(self.replica.stop)
-                running.result(30)
+                running.result(SLOW)
 
 
 @pytest.fixture

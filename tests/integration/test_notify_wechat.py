@@ -10,6 +10,7 @@ from services.notify.channels.base import Away, Deferred, Message, Refused, Text
 from services.notify.channels.wechat import Wechat, WechatSettings
 from services.notify.channels.wechat_account import WechatAccount
 from services.notify.wording import Text
+from tests.processes import SLOW
 from tests.wechat import WANG, Account
 
 KNOWN = {"environment": "local", "base_url": "https://hall.example"}
@@ -32,7 +33,7 @@ def send(account, *openids, is_known=True, between=lambda: None):
     )
 
     async def send_all():
-        official = WechatAccount(settings, httpx2.AsyncClient(timeout=5, trust_env=False))
+        official = WechatAccount(settings, httpx2.AsyncClient(timeout=SLOW, trust_env=False))
         wechat, references = Wechat(settings, official), []
         try:
             for openid in openids:

@@ -25,10 +25,10 @@ from services.rating.opinion import Opinion
 from tests.former_databases import stored_before
 from tests.nights import COUNTED, NIGHT, pass_night
 from tests.rating_transactions import rating_transaction
+from tests.variants import long
 
 NOW = datetime(2026, 3, 31, 16, 30, tzinfo=UTC)
 """The time of these tests. In China it is already April, while it is still March in UTC."""
-RATINGS = 100_000
 AT_ONCE = 5_000
 
 
@@ -88,13 +88,14 @@ def case_of(department):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("ratings", [10_000, long(100_000)])
 def test_counts_equal_a_recount_of_many_ratings_with_changes_and_repeated_deliveries(
-    rating_database, department, counted
+    rating_database, department, counted, ratings
 ):
     chance = random.Random(20260302)
     months = [date(2026, month, 1) for month in range(1, 7)]
     stored = {}
-    for begin in range(0, RATINGS, AT_ONCE):
+    for begin in range(0, ratings, AT_ONCE):
         changes = []
         for number in range(begin, begin + AT_ONCE):
             # one in ten changes an earlier opinion
@@ -119,7 +120,7 @@ def test_counts_equal_a_recount_of_many_ratings_with_changes_and_repeated_delive
     recount = Counter((each.month, each.channel, SCORES[each.score - 1]) for each in stored.values())
     found = counted("month", "channel")
     assert {(*key, fact): count for key, facts in found.items() for fact, count in facts.items()} == recount
-    assert sum(recount.values()) == len(stored) > RATINGS * 0.8
+    assert sum(recount.values()) == len(stored) > ratings * 0.8
 
 
 def test_those_who_count_at_the_same_time_lose_nothing(rating_database, department, counted):

@@ -15,7 +15,6 @@ from services.identity.persons.senders import find_sender
 from services.notify.invitations import find_invitation
 
 PROGRAM = Actor("onehall", "onehall", scopes=("contacts",))
-NOW = datetime.now(UTC)
 
 
 def test_a_confirmed_phone_number_finds_its_account_however_a_provider_writes_it(driver):
@@ -39,7 +38,7 @@ def test_a_confirmed_phone_number_finds_its_account_however_a_provider_writes_it
 
 @pytest.fixture
 def invite(notify_database):
-    person = str(uuid.uuid4())
+    person, now = str(uuid.uuid4()), datetime.now(UTC)
 
     def add(number, sent, event="rating.invited", provider="smpp", status="sent", recipient=person):
         with notify_database.transaction() as session:
@@ -50,12 +49,12 @@ def invite(notify_database):
                     " VALUES (:id, :id, :event, :recipient, 'sms', :number, :status, :at, :provider)"
                 ),
                 {"id": str(uuid.uuid4()), "event": event, "recipient": recipient, "number": number}
-                | {"status": status, "at": NOW - sent, "provider": provider},
+                | {"status": status, "at": now - sent, "provider": provider},
             )
 
     def find(replied=timedelta(), provider="smpp", actor=PROGRAM):
         with notify_database.transaction() as session:
-            return find_invitation(session, actor, person, provider, (NOW - replied).isoformat(), days=7)
+            return find_invitation(session, actor, person, provider, (now - replied).isoformat(), days=7)
 
     return add, find
 

@@ -121,7 +121,7 @@ def test_a_transaction_that_commits_late_is_not_skipped(servers, queue, file_eve
 @pytest.mark.slow
 def test_a_relay_killed_between_confirm_and_mark_loses_nothing(servers, queue, file_events, url, tmp_path):
     failpoint = Failpoint("relay.confirmed", tmp_path)
-    # before the start, or the relay might stop at an event that another test has left
+    # before the start, so that the relay stops at these events
     numbers = file_events(5)
     with running(RELAY, servers.environment, **failpoint.environment) as relay:
         failpoint.wait()

@@ -19,6 +19,12 @@ from tests.read_only import all_sessions_read_only, new_sessions_read_only
 CONNECTIONS = 4
 
 
+@pytest.fixture(autouse=True)
+def no_regular_check(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A connection is also checked once a minute, for the time. The pool must recover without that."""
+    monkeypatch.setattr(renewing.clock, "is_old", lambda: False)
+
+
 @pytest.fixture
 def url(servers: Platform) -> str:
     return servers.environment["ONEHALL_RATING_DATABASE_URL"]
@@ -58,7 +64,7 @@ def test_connections_that_were_opened_meanwhile_write_afterwards(database, url):
     with new_sessions_read_only(url):
         read(database, at_once=CONNECTIONS)
         assert not can_write(database)
-    wait_until("it writes again", lambda: can_write(database), 5)
+    wait_until("it writes again", lambda: can_write(database))
     assert all_can_write(database)
 
 
@@ -74,7 +80,7 @@ def test_a_server_that_is_read_only_with_its_open_sessions_is_written_to_afterwa
     with all_sessions_read_only(servers):
         wait_until("it is read-only", lambda: not can_write(database))
         read(database)
-    wait_until("it writes again", lambda: can_write(database), 5)
+    wait_until("it writes again", lambda: can_write(database))
     assert all_can_write(database)
 
 
@@ -100,8 +106,8 @@ def test_only_a_new_connection_is_asked_while_all_can_write(database, monkeypatc
 def test_it_is_known_that_nothing_can_be_written(database, servers):
     assert database.find_fault() is None
     with all_sessions_read_only(servers):
-        wait_until("nobody can write", lambda: not can_write(database), 5)
+        wait_until("nobody can write", lambda: not can_write(database))
         read(database)
         assert database.find_fault() == "read-only"
-    wait_until("it writes again", lambda: can_write(database), 5)
+    wait_until("it writes again", lambda: can_write(database))
     assert database.find_fault() is None, "operators must see at once that the fault is gone"

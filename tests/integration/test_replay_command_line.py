@@ -11,8 +11,6 @@ from tests.processes import running, wait_until
 
 RELAY = ["chassis.relay", "cases"]
 
-pytestmark = pytest.mark.usefixtures("no_subscriptions")
-
 
 @pytest.fixture
 def subscription(cases_database, amqp_uri):

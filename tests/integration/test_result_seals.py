@@ -28,6 +28,7 @@ from services.cases.results.domain import ERROR
 from services.cases.second_officer.domain import ALONE_FOR
 from tests.documents import checked
 from tests.integration.test_cases_results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
+from tests.processes import SLOW
 from tests.transactions import transaction
 
 pytestmark = pytest.mark.slow
@@ -489,7 +490,7 @@ def test_a_last_day_that_changes_while_a_seal_is_taken_is_noticed(city):
             # it waits until it is known which last day the seal service gets
             assert not wait([extending], timeout=1).done
             seal_store.begin(session, [taken.result], now)
-        extending.result(10)
+        extending.result(SLOW)
     assert city.row(number).valid_until == result.valid_until
 
 

@@ -13,7 +13,7 @@ from contracts import topology
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, result_of
 from onehall.local import health
-from tests.processes import running, wait_until
+from tests.processes import SLOW, running, wait_until
 
 
 @pytest.fixture(scope="module")
@@ -29,9 +29,9 @@ def rating(servers, amqp_uri):
 
 @contextlib.asynccontextmanager
 async def connected(amqp_uri: str) -> AsyncIterator[Broker]:
-    client = Broker(amqp_uri, seconds=15)
+    client = Broker(amqp_uri, seconds=SLOW)
     connecting = asyncio.create_task(client.keep_connected())
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(SLOW):
         while not client.is_connected:
             await asyncio.sleep(0.05)
     yield client

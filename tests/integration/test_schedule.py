@@ -21,7 +21,7 @@ from contracts.errors import ServiceUnavailable
 from contracts.events import RatingReminded
 from onehall.local.platform import Platform
 from services.rating.encounters import closings
-from tests.processes import running, wait_until
+from tests.processes import SLOW, running, wait_until
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
@@ -169,7 +169,7 @@ def test_who_cancels_what_is_running_waits_for_it(replicas, name, ask):
 
     def handle(session: Session, due: Due) -> None:
         running.set()
-        go_on.wait(10)
+        go_on.wait(SLOW)
         tell(session, due)
 
     def cancel() -> bool:
@@ -178,7 +178,7 @@ def test_who_cancels_what_is_running_waits_for_it(replicas, name, ask):
 
     with ThreadPoolExecutor(2) as pool:
         run = pool.submit(schedule.run_due, replicas[0], "rating", name, handle, NOW)
-        running.wait(10)
+        running.wait(SLOW)
         cancelled = pool.submit(cancel)
         wait_until("it waits for the row", lambda: waits_for_a_lock(replicas[0]))
         go_on.set()
@@ -204,7 +204,7 @@ def test_it_goes_on_in_the_trace_in_which_it_was_asked_for(rating_database, name
 
 @pytest.mark.slow
 def test_a_running_service_is_woken_when_the_time_has_come(servers, rating_database):
-    """Without being woken, the timer would look for events only once a minute."""
+    """The timer of this service never runs by itself, so only the poll of the schedule can have woken it."""
     [key] = keys(1)
     with rating_database.transaction() as session:
         schedule.at(session, NOW, closings.REMINDER, key, {})
@@ -213,5 +213,7 @@ def test_a_running_service_is_woken_when_the_time_has_come(servers, rating_datab
         with rating_database.transaction() as session:
             return not session.execute(text("SELECT count(*) FROM schedule WHERE key = :key"), {"key": key}).scalar()
 
-    with running(["services.rating"], servers.environment, ONEHALL_HTTP_PORT=str(servers.ports["rating"])):
-        wait_until("it has run", is_done, 40)
+    with running(
+        ["tests.integration.failing_rating"], servers.environment, ONEHALL_HTTP_PORT=str(servers.ports["rating"])
+    ):
+        wait_until("it has run", is_done)

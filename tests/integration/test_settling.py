@@ -13,10 +13,9 @@ from contracts.envelope import REPLAY_HEADER, Envelope
 from contracts.events import CaseAccepted
 from tests.integration.subscriptions import Subscription, messages
 from tests.processes import Failpoint, kill, running, wait_until
+from tests.variants import long
 
 RELAY = ["chassis.relay", "cases"]
-
-pytestmark = pytest.mark.usefixtures("no_subscriptions")
 
 
 @pytest.fixture
@@ -61,19 +60,18 @@ def bury(subscription, *bodies, replay=None):
 
 
 @pytest.mark.slow
-def test_dead_letters_come_back_in_the_order_of_their_cases_or_are_dropped(servers, subscription, settle):
+def test_dead_letters_come_back_in_the_order_of_their_cases_or_are_dropped(relay, subscription, settle):
     case = uuid.uuid4().hex
     first, second, third = (event(subscription, case, sequence) for sequence in (1, 2, 3))
-    with running(RELAY, servers.environment):
-        subscription.go_live()
-        bury(subscription, third, b"unreadable", second)
-        bury(subscription, first, replay="replay-1")
-        assert settle("drop", [id_in(b"unreadable"), "unknown"]) == "1"
-        assert settle("retry", [id_in(second)]) == "1"
-        assert settle("retry") == "2"
-        got = [(body, (properties.headers or {}).get(REPLAY_HEADER)) for properties, body in all_of(subscription)]
-        assert got == [(second, None), (first, "replay-1"), (third, None)]
-        assert settle("retry") == "0"
+    subscription.go_live()
+    bury(subscription, third, b"unreadable", second)
+    bury(subscription, first, replay="replay-1")
+    assert settle("drop", [id_in(b"unreadable"), "unknown"]) == "1"
+    assert settle("retry", [id_in(second)]) == "1"
+    assert settle("retry") == "2"
+    got = [(body, (properties.headers or {}).get(REPLAY_HEADER)) for properties, body in all_of(subscription)]
+    assert got == [(second, None), (first, "replay-1"), (third, None)]
+    assert settle("retry") == "0"
 
 
 def all_of(subscription):
@@ -81,47 +79,46 @@ def all_of(subscription):
 
 
 @pytest.mark.slow
-def test_its_owner_sees_how_many_are_dead_and_since_when(servers, subscription, settle, cases_database):
+def test_its_owner_sees_how_many_are_dead_and_since_when(relay, subscription, settle, cases_database):
     def seen():
         with cases_database.transaction() as session:
             statement = text("SELECT dead, dead_since FROM subscriptions WHERE owner = :owner")
             return tuple(session.execute(statement, {"owner": subscription.department}).one())
 
-    with running(RELAY, servers.environment):
-        subscription.go_live()
-        assert seen() == (0, None)
-        began = datetime.now(UTC)
-        one, other = (event(subscription, uuid.uuid4().hex, 1) for _ in range(2))
-        bury(subscription, one)
-        (_, since) = wait_until("the relay has seen it", lambda: seen() if seen()[0] == 1 else None)
-        assert since > began
-        bury(subscription, other)
-        wait_until("it has seen both", lambda: seen() == (2, since))
-        settle("drop", [id_in(one)])
-        assert seen() == (1, since)
-        settle("retry")
-        assert seen() == (0, None)
-        bury(subscription, one, other)
-        wait_until("as many are dead again", lambda: seen()[0] == 2)
+    subscription.go_live()
+    assert seen() == (0, None)
+    began = datetime.now(UTC)
+    one, other = (event(subscription, uuid.uuid4().hex, 1) for _ in range(2))
+    bury(subscription, one)
+    (_, since) = wait_until("the relay has seen it", lambda: seen() if seen()[0] == 1 else None)
+    assert since > began
+    bury(subscription, other)
+    wait_until("it has seen both", lambda: seen() == (2, since))
+    settle("drop", [id_in(one)])
+    assert seen() == (1, since)
+    settle("retry")
+    assert seen() == (0, None)
+    bury(subscription, one, other)
+    wait_until("as many are dead again", lambda: seen()[0] == 2)
 
 
 @pytest.mark.slow
-def test_who_puts_back_thousands_sees_how_far_it_is_and_delays_no_changed_filter(servers, subscription, cases_database):
+@pytest.mark.parametrize("count", [500, long(1500)])
+def test_who_puts_back_many_sees_how_far_it_is_and_delays_no_changed_filter(relay, subscription, cases_database, count):
     def read(statement, **values):
         with cases_database.transaction() as session:
             return session.execute(text(statement), values).scalar_one()
 
-    letters = [event(subscription, uuid.uuid4().hex, 1) for _ in range(1500)]
-    with running(RELAY, servers.environment):
-        subscription.go_live()
-        bury(subscription, *letters)
-        with cases_database.transaction() as session:
-            request = queue_requests.settle(session, subscription.queue, "retry", None)
-        wait_until("some are done", lambda: read("SELECT done FROM queue_requests WHERE id = :id", id=request))
-        subscription.change("case.closed")
-        wait_until("the filter is changed", lambda: read("SELECT every(until IS NOT NULL) FROM former_filters"))
-        assert done_of(cases_database, request) is None
-        wait_until("all are done", lambda: done_of(cases_database, request) == "1500")
+    letters = [event(subscription, uuid.uuid4().hex, 1) for _ in range(count)]
+    subscription.go_live()
+    bury(subscription, *letters)
+    with cases_database.transaction() as session:
+        request = queue_requests.settle(session, subscription.queue, "retry", None)
+    wait_until("some are done", lambda: read("SELECT done FROM queue_requests WHERE id = :id", id=request))
+    subscription.change("case.closed")
+    wait_until("the filter is changed", lambda: read("SELECT every(until IS NOT NULL) FROM former_filters"))
+    assert done_of(cases_database, request) is None
+    wait_until("all are done", lambda: done_of(cases_database, request) == str(count))
 
 
 @pytest.mark.slow

@@ -13,16 +13,10 @@ from standardwebhooks.webhooks import WebhookVerificationError
 
 from chassis.webhooks import rules, sender
 from tests.endpoints import Answer, listening
-from tests.processes import running, wait_until
+from tests.processes import SLOW, wait_until
 from tests.webhooks import events, new_case
 
 DISPATCHER = ["chassis.webhooks", "cases"]
-
-
-@pytest.fixture(scope="module")
-def dispatcher(webhook_settings):
-    with running(DISPATCHER, webhook_settings) as process:
-        yield process
 
 
 # what the endpoint gets
@@ -171,25 +165,6 @@ def test_the_status_alone_decides(answer, attempt, dispatcher, hooks, endpoint):
     assert "GET" not in endpoint.ids, "no redirect is followed"
 
 
-@pytest.mark.slow
-def test_an_endpoint_that_does_not_answer_in_time_is_tried_again(dispatcher, hooks, endpoint):
-    release = threading.Event()
-    slow = iter([True])
-
-    def answer(_):
-        if next(slow, False):
-            release.wait(30)
-        return Answer()
-
-    endpoint.answer = answer
-    hook = hooks.add(endpoint.url)
-    hook.publish(events(new_case(), 1))
-    wait_until("it was given the time it has", lambda: hook.attempts() == [(None, "timeout")])
-    release.set()
-    hook.hurry()
-    wait_until("it is delivered", lambda: hook.statuses() == ["delivered"])
-
-
 def test_an_endpoint_that_asks_for_time_gets_it(dispatcher, hooks, endpoint):
     endpoint.answer = lambda _: Answer(429, {"retry-after": "120"})
     hook = hooks.add(endpoint.url)
@@ -266,3 +241,22 @@ def test_a_certificate_of_an_unknown_ca_is_refused(dispatcher, hooks):
         hook.publish(events(new_case(), 1))
         wait_until("it is refused", lambda: hook.attempts() == [(None, "certificate")])
         assert stranger.received == []
+
+
+@pytest.mark.slow
+def test_an_endpoint_that_does_not_answer_in_time_is_tried_again(shared_process, webhook_settings, hooks, endpoint):
+    shared_process.start(DISPATCHER, webhook_settings | {"ONEHALL_WEBHOOK_TIMEOUT_SECONDS": "1"})
+    release = threading.Event()
+    slow = iter([True])
+
+    def answer(_):
+        if next(slow, False):
+            release.wait(SLOW)
+        return Answer()
+
+    endpoint.answer = answer
+    hook = hooks.add(endpoint.url)
+    hook.publish(events(new_case(), 1))
+    wait_until("it was given the time it has", lambda: hook.attempts() == [(None, "timeout")])
+    release.set()
+    wait_until("it is delivered", lambda: [hook.hurry(), hook.statuses()][1] == ["delivered"])

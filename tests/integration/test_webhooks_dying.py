@@ -9,7 +9,7 @@ from standardwebhooks import Webhook
 
 from chassis import broker
 from tests.endpoints import Answer
-from tests.processes import Failpoint, kill, running, wait_until
+from tests.processes import SLOW, Failpoint, kill, running, wait_until
 from tests.webhooks import events, new_case
 
 DISPATCHER = ["chassis.webhooks", "cases"]
@@ -72,51 +72,48 @@ def test_asked_to_stop_it_waits_for_the_answer_and_marks_it(webhook_settings, ho
     with running(DISPATCHER, webhook_settings) as dispatcher:
         endpoint.answer = lambda _: dispatcher.terminate() or Answer()
         hook.publish(events(new_case(), 1))
-        assert dispatcher.wait(30) == 0
+        assert dispatcher.wait(SLOW) == 0
     assert hook.statuses() == ["delivered"]
 
 
 @pytest.mark.slow
-def test_a_lost_database_connection_ends_the_term_only(webhook_settings, hooks, endpoint):
+def test_a_lost_database_connection_ends_the_term_only(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
-    with running(DISPATCHER, webhook_settings):
-        hook.publish(events(new_case(), 1))
-        wait_until("it sends", lambda: hook.statuses() == ["delivered"])
-        hooks.execute(
-            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name LIKE 'onehall-webhooks%%'"
-        )
-        hook.publish(events(new_case(), 1))
-        wait_until("it sends again", lambda: hook.statuses() == ["delivered", "delivered"])
+    hook.publish(events(new_case(), 1))
+    wait_until("it sends", lambda: hook.statuses() == ["delivered"])
+    hooks.execute(
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name LIKE 'onehall-webhooks%%'"
+    )
+    hook.publish(events(new_case(), 1))
+    wait_until("it sends again", lambda: hook.statuses() == ["delivered", "delivered"])
 
 
 @pytest.mark.slow
-def test_a_lost_queue_is_read_again_when_it_is_there_again(webhook_settings, hooks, endpoint):
+def test_a_lost_queue_is_read_again_when_it_is_there_again(dispatcher, hooks, endpoint):
     hook, other = hooks.add(endpoint.url), hooks.add(endpoint.url)
-    with running(DISPATCHER, webhook_settings):
-        hook.publish(events(new_case(), 1))
-        wait_until("it is read", lambda: hook.statuses() == ["delivered"])
-        hooks.broker.channel().queue_delete(hook.queue.name)
-        other.publish(events(new_case(), 1))
-        wait_until("others go on", lambda: other.statuses() == ["delivered"])
-        broker.declare_unbound(hooks.broker.channel(), hook.queue)
-        hook.publish(events(new_case(), 1))
-        wait_until("it is read again", lambda: hook.statuses() == ["delivered", "delivered"])
+    hook.publish(events(new_case(), 1))
+    wait_until("it is read", lambda: hook.statuses() == ["delivered"])
+    hooks.broker.channel().queue_delete(hook.queue.name)
+    other.publish(events(new_case(), 1))
+    wait_until("others go on", lambda: other.statuses() == ["delivered"])
+    broker.declare_unbound(hooks.broker.channel(), hook.queue)
+    hook.publish(events(new_case(), 1))
+    wait_until("it is read again", lambda: hook.statuses() == ["delivered", "delivered"])
 
 
 @pytest.mark.slow
-def test_an_ended_subscription_gets_nothing_more(webhook_settings, hooks, endpoint):
+def test_an_ended_subscription_gets_nothing_more(dispatcher, hooks, endpoint):
     hook, other = hooks.add(endpoint.url), hooks.add(endpoint.url)
     endpoint.answer = lambda _: Answer(503)
     hook.publish(events(new_case(), 1))
-    with running(DISPATCHER, webhook_settings):
-        wait_until("it was tried", lambda: len(endpoint.ids) == 1)
-        hooks.execute(
-            "UPDATE subscriptions SET ended_at = now(), end_reason = 'agreement' WHERE id = %s", hook.subscription
-        )
-        hook.hurry()
-        (event,) = events(new_case(), 1)
-        other.publish([event])
-        wait_until("another one is asked", lambda: event.id in endpoint.ids)
+    wait_until("it was tried", lambda: len(endpoint.ids) == 1)
+    hooks.execute(
+        "UPDATE subscriptions SET ended_at = now(), end_reason = 'agreement' WHERE id = %s", hook.subscription
+    )
+    hook.hurry()
+    (event,) = events(new_case(), 1)
+    other.publish([event])
+    wait_until("another one is asked", lambda: event.id in endpoint.ids)
     assert len(endpoint.ids) == 2
 
 
@@ -176,7 +173,7 @@ def scrape(port: int) -> list[str]:
 @pytest.mark.parametrize("arguments", [[], ["notify"], ["cases", "cases"]])
 def test_a_wrong_command_says_how_it_is_called(arguments, webhook_settings):
     with running(["chassis.webhooks", *arguments], webhook_settings) as process:
-        assert process.wait(30) == 1
+        assert process.wait(SLOW) == 1
 
 
 def test_what_was_finished_long_ago_is_deleted(hooks, webhook_settings):
