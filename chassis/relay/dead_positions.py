@@ -17,6 +17,7 @@ from typing import Any
 from pika.exceptions import ChannelClosedByBroker
 
 from chassis.dead_letters import MOST
+from chassis.polling import scaled
 from chassis.relay.handled import Waiting
 from chassis.relay.replay_store import DeadLetter, ReplayStore
 from contracts import topology
@@ -54,7 +55,8 @@ class DeadPositions:
         events were handled. Return None if they were read a short time ago, or if not all of them can be read now."""
         last, now = self._readings.get(queue.name), time.monotonic()
         is_known = last is not None and last.count == waiting.dead
-        if waiting.dead > MOST or (is_known and last and (last.position == position or now - last.at < READ_SECONDS)):
+        is_recent = last is not None and (last.position == position or now - last.at < scaled(READ_SECONDS))
+        if waiting.dead > MOST or (is_known and is_recent):
             return None
         bodies = self._take(queue)
         if bodies is not None and len(bodies) != waiting.dead:

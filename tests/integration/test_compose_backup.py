@@ -105,7 +105,6 @@ def test_what_was_copied_is_there_again_and_no_number_is_given_twice(
     (tmp_path / "broker" / "queue").touch()
     copied = script("backup.sh", tmp_path / "copies" / "one", composed)
     assert copied.returncode == 0, copied.stderr
-    # other tests have files in these databases, and no folder for them
     assert not [each for each in papers if each.name in copied.stdout]
     shutil.rmtree(papers[0])
     own_file.unlink()
