@@ -52,7 +52,7 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    if item.path.parent.name != "e2e":
+    if item.path.parent.name != "e2e" and "browser" not in getattr(item, "fixturenames", ()):
         SHARED.close()
 
 
