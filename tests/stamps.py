@@ -58,6 +58,11 @@ STAMPS = [
         tests=("tests/contract/test_alerts.py",),
         inputs=("deploy/prometheus/alerts.yml", "contracts/topology.py", "tests/nights_of_alerts.py"),
     ),
+    Stamp(
+        file="tests/released/migrations.stamp",
+        tests=tuple(f"tests/released/test_{name}.py" for name in ("upgrade", "second_upgrade", "third_upgrade")),
+        inputs=("services/*/migrations/**/*", "chassis/migrations/**/*", "chassis/migrate.py", "chassis/tables.py"),
+    ),
 ]
 
 

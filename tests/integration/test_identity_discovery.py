@@ -95,8 +95,9 @@ def test_nothing_is_said_that_is_not_tried_here(document):
     assert document.keys() == KNOWN
 
 
-def test_what_the_first_release_offered_is_still_there(document):
-    released = json.loads((RELEASED / "discovery.json").read_text())
+@pytest.mark.parametrize("release", ["discovery", "discovery-fourth"])
+def test_what_a_release_offered_is_still_there(document, release):
+    released = json.loads((RELEASED / f"{release}.json").read_text())
     assert released.keys() <= document.keys()
     for name, value in released.items():
         if isinstance(value, list):

@@ -1,12 +1,13 @@
 """Starts today's platform with the data of a former release. Each folder beside this file has the databases, keys and
-files of one release. They come from a local run with invented people."""
+files of one release, from `first` (0.1) on. They come from a local run with invented people."""
 
 from __future__ import annotations
 
 import lzma
 import shutil
 import subprocess
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from pathlib import Path
 
@@ -16,11 +17,12 @@ from contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
 from services.cases.catalogue.files import shipped
+from tests.command_line import run_command
 from tests.conftest import PORT, STATE
 from tests.people import People
 from tests.platforms import fresh
 
-PORTS = {"first": PORT + 100, "second": PORT + 104, "third": PORT + 108}
+PORTS = {"first": PORT + 100, "second": PORT + 104, "third": PORT + 108, "fourth": PORT + 112}
 """The first port of the platform for each release. They differ, because the platforms may run at the same time."""
 
 
@@ -51,11 +53,11 @@ that no release knows."""
 
 
 @contextmanager
-def upgraded(release: str, since_then: Mapping[str, str]) -> Iterator[Platform]:
+def upgraded(release: str, since_then: Mapping[str, str], only: Collection[str] = ()) -> Iterator[Platform]:
     """Start a platform with the data of this release, and upgrade it. `since_then` has an SQL statement for some of the
-    databases, which is run first."""
+    databases, which is run first. `only` names the processes to start, if the tests do not need all."""
     stored = Path(__file__).parent / release
-    with fresh(STATE / f"test-upgrade-{release}", PORTS[release]) as platform:
+    with fresh(STATE / f"test-upgrade-{release}", PORTS[release], poll_scale=0.2) as platform:
         platform.state.create()
         platform.state.write_private(platform.state.secrets, (stored / "keys.json").read_text())
         shutil.copytree(stored / "files", platform.state.files, dirs_exist_ok=True)
@@ -68,7 +70,13 @@ def upgraded(release: str, since_then: Mapping[str, str]) -> Iterator[Platform]:
             with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
                 for statement in statements:
                     cursor.execute(statement)
-        platform.up()
+        if only:
+            platform.migrate()
+            run_command(platform.environment, "demo", "seed")
+            with ThreadPoolExecutor(len(only)) as pool:
+                list(pool.map(platform.start, only))
+        else:
+            platform.up()
         yield platform
 
 

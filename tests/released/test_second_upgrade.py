@@ -15,7 +15,7 @@ from tests.command_line import run_command
 from tests.people import People
 from tests.released.stored import require_own_services, upgraded
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 RATED = {"202612220000000576": "Nobody greeted me.", "202612220000000584": "All was quick."}
 BAD = "202612220000000568"

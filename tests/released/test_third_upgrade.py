@@ -10,7 +10,7 @@ from tests.command_line import run_command
 from tests.people import People
 from tests.released.stored import require_own_services, upgraded
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 ASKED, APPROVED, REOPENED, REFUSED = (f"2026122300000003{end}" for end in ("51", "69", "77", "85"))
 DRAFT, MESSAGE = "db4fa71d-08b4-4cb9-a2c9-c171f2f713ef", "hbrh-v4q2-kynu"

@@ -17,7 +17,7 @@ from tests.command_line import run_command
 from tests.people import People
 from tests.released.stored import require_own_services, upgraded
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 ACCEPTED, APPROVED = ("submitted", "accepted"), ("approved", "closed")
 DRAFT = "e049600a-b546-464c-89f5-c2fef9a07787"
