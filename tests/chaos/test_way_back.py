@@ -21,7 +21,7 @@ from tests.conftest import PORT, STATE
 from tests.ledger import Ledger
 from tests.people import People
 from tests.platforms import fresh
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
@@ -50,7 +50,7 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
             for name in ("gateway", *(name for name in old.programs if name != "gateway")):
                 processes.roll(old, [name], lambda: None)
             processes.end(new.programs.keys() - old.programs.keys())
-            load.wait_for_more(4, SLOW)
+            load.wait_for_more(4)
         assert httpx2.codes.INTERNAL_SERVER_ERROR not in load.answers
         wait_until("outboxes, parking and queues are empty", ledger.is_quiet)
         dead = run_command(platform.environment, "events", "list-dead").splitlines()
