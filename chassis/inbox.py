@@ -58,7 +58,8 @@ _PARK = text(
 )
 _READY = text(
     "SELECT parked.body FROM inbox_parked AS parked JOIN inbox_cursor AS cursor USING (source, subject)"
-    " WHERE parked.sequence <= cursor.sequence + 1 ORDER BY parked.parked_at LIMIT :limit"
+    " WHERE parked.sequence <= cursor.sequence + 1"
+    " ORDER BY parked.parked_at, source, subject, parked.sequence LIMIT :limit"
 )
 _UNPARK = text("DELETE FROM inbox_parked WHERE source = :source AND subject = :subject AND sequence = :sequence")
 _COUNT = text("SELECT count(*) FROM inbox_parked")

@@ -8,7 +8,9 @@ from sqlalchemy import text
 from chassis.database import Session
 from contracts import topology
 
-_STANDING = text("SELECT owner, name, patterns FROM subscriptions WHERE removed_at IS NULL ORDER BY created_at")
+_STANDING = text(
+    "SELECT owner, name, patterns FROM subscriptions WHERE removed_at IS NULL ORDER BY created_at, owner, name"
+)
 
 
 def queues(session: Session) -> list[topology.Queue]:

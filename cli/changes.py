@@ -29,7 +29,7 @@ _STAFF = text(
     FROM access_log AS entry
     LEFT JOIN accounts AS account ON account.subject = entry.account
     LEFT JOIN accounts AS viewer ON viewer.subject = entry.viewer
-    WHERE entry.what = 'staff' AND entry.at >= :since ORDER BY entry.at
+    WHERE entry.what = 'staff' AND entry.at >= :since ORDER BY entry.at, entry.id
     """
 )
 _KEYS = text("SELECT created_at AS at, kid, alg, current_from FROM signing_keys WHERE created_at >= :since")

@@ -23,14 +23,14 @@ JUST_NOW = timedelta(days=7)
 """How long something is still listed after its end, because the end may be the cause of a problem."""
 
 _CLIENTS = text(
-    "SELECT id, ends_at FROM clients WHERE NOT is_disabled AND ends_at BETWEEN :since AND :until ORDER BY ends_at"
+    "SELECT id, ends_at FROM clients WHERE NOT is_disabled AND ends_at BETWEEN :since AND :until ORDER BY ends_at, id"
 )
 _AGREEMENTS = text(
     """
     SELECT grantee || '/' || reference AS name, ends_at, 'agreement' AS kind FROM agreements
     WHERE ended_at IS NULL AND ends_at BETWEEN :since AND :until
     UNION ALL SELECT source || '/' || reference, ends_at, 'source' FROM source_agreements
-    WHERE ended_at IS NULL AND ends_at BETWEEN :since AND :until ORDER BY 2
+    WHERE ended_at IS NULL AND ends_at BETWEEN :since AND :until ORDER BY ends_at, kind, name
     """
 )
 

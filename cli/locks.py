@@ -45,7 +45,7 @@ _HOLDERS = text(
     FROM here
     WHERE pid NOT IN (SELECT pid FROM waiting)
         AND (pid IN (SELECT holder FROM waiting) OR pid IN (SELECT pid FROM tables))
-    ORDER BY since NULLS LAST
+    ORDER BY since NULLS LAST, here.pid
     """
 )
 

@@ -30,13 +30,13 @@ _LEFT = """
 # a former release let a certificate be replaced by that of an older application which was approved late
 _REPLACED_LATE = text(
     f"{_LEFT} AND next.status = 'valid' AND next.preferred_at IS NULL AND newer.submitted_at > older.submitted_at"
-    " ORDER BY former.number"
+    " ORDER BY former.number, next.number"
 )
 # a replica of the former release may have taken back a renewal during the upgrade, or there is a newer certificate that
 # may be about the same matter
 _NOT_RESTORED = text(
     f"{_LEFT} AND next.replaced_by IS NULL AND (next.status = 'revoked' AND next.end_reason = 'error'"
-    " OR next.end_reason = 'reopened') ORDER BY former.number"
+    " OR next.end_reason = 'reopened') ORDER BY former.number, next.number"
 )
 
 

@@ -16,7 +16,7 @@ BEGINNING = "beginning"
 _DIGITS = 18
 _LIST = text(
     "SELECT id::text, queue, is_repeat, position, coalesce(until, :last), requested_at, reason FROM replays"
-    " WHERE finished_at IS NULL ORDER BY requested_at"
+    " WHERE finished_at IS NULL ORDER BY requested_at, id"
 )
 
 

@@ -28,11 +28,12 @@ MOST_POSITIONS = 3 * SPAN
 _SUBSCRIPTIONS = f"""
 SELECT owner, name, coalesce(
     (SELECT patterns FROM former_filters WHERE {OF_SUBSCRIPTION} AND until IS NULL ORDER BY id LIMIT 1), patterns
-) FROM subscriptions WHERE ended_at IS NULL ORDER BY created_at
+) FROM subscriptions WHERE ended_at IS NULL ORDER BY created_at, id
 """  # noqa: S608
 _ENDED = "SELECT id::text, owner, name FROM subscriptions WHERE ended_at IS NOT NULL AND removed_at IS NULL"
 _OPEN = (
-    "SELECT id::text, queue, position, until, requested_at FROM replays WHERE finished_at IS NULL ORDER BY requested_at"
+    "SELECT id::text, queue, position, until, requested_at FROM replays WHERE finished_at IS NULL"
+    " ORDER BY requested_at, id"
 )
 _READ = (
     "SELECT position, id, event_id::text, routing_key, body, created_at FROM outbox"
@@ -106,7 +107,7 @@ FROM changed WHERE subscriptions.id = changed.id
 # an event that was made for one queue is sent after all events that happened before it
 _REQUESTS = (
     "SELECT id::text, queue, action, events, body, done FROM queue_requests WHERE finished_at IS NULL"
-    " AND (body IS NULL OR NOT EXISTS (SELECT FROM outbox WHERE position IS NULL)) ORDER BY requested_at"
+    " AND (body IS NULL OR NOT EXISTS (SELECT FROM outbox WHERE position IS NULL)) ORDER BY requested_at, id"
 )
 _FINISH_REQUEST = "UPDATE queue_requests SET done = %s, finished_at = now() WHERE id = %s"
 _FINISH = "UPDATE replays SET position = %s, finished_at = now() WHERE id = %s"

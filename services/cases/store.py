@@ -135,7 +135,7 @@ _LOAD_TO_SHOW = Prepared(
     "case_to_show",
     f"""
     SELECT {", ".join(_FIELDS)}, form, (
-        SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner)
+        SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner, reference)
         FROM case_references WHERE number = :number
     ), EXISTS (SELECT FROM opinions WHERE number = :number), EXISTS (SELECT FROM declarations WHERE number = :number), (
         SELECT fields FROM account_differences AS differing

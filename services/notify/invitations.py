@@ -20,7 +20,7 @@ _LAST = text(
     SELECT number FROM deliveries
     WHERE event IN ('rating.invited', 'rating.reminded') AND recipient = :recipient AND provider = :provider
         AND status IN ('sent', 'delivered') AND sent_at BETWEEN :since AND :at
-    ORDER BY sent_at DESC LIMIT 1
+    ORDER BY sent_at DESC, number DESC LIMIT 1
     """
 )
 

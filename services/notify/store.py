@@ -171,7 +171,7 @@ _TELL = Prepared(
             CAST(:at AS timestamptz), CAST(:answer_by AS date), CAST(:is_helped AS boolean), :wording, (
                 SELECT version FROM message_texts AS own
                 WHERE own.event = :event AND own.channel IN ('inbox', '') AND own.published_at IS NOT NULL
-                ORDER BY own.channel DESC, own.published_at DESC LIMIT 1
+                ORDER BY own.channel DESC, own.published_at DESC, own.version DESC LIMIT 1
             )
         FROM used WHERE channel = 'inbox'
         ON CONFLICT DO NOTHING

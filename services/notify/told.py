@@ -44,7 +44,7 @@ _KEEP = text(
     SELECT about, version, CAST(said AS jsonb)
     FROM unnest(CAST(:about AS text[]), CAST(:versions AS text[]), CAST(:said AS text[]))
         AS shipped (about, version, said)
-    ORDER BY about ON CONFLICT DO NOTHING
+    ORDER BY about, version ON CONFLICT DO NOTHING
     """
 )
 _FIND = text(

@@ -42,7 +42,7 @@ _OF_JOINT = text(
     FROM joint_parts AS p JOIN declarations AS d ON d.number = p.number WHERE p.joint = :joint
     UNION ALL
     SELECT NULL, document, words, declared_at, role, channel, hall, NULL {_OF_WHOLE}
-    ORDER BY declared_at, document
+    ORDER BY declared_at, document, number
     """  # noqa: S608
 )
 _DEMAND = text(

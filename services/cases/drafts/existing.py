@@ -40,7 +40,7 @@ _LIST: Final = Prepared(
             AND (need.withdrawn_at IS NOT NULL
                 OR cases.status NOT IN ({_OPEN}) AND cases.decision IS DISTINCT FROM 'approved')
     )
-    ORDER BY submitted_at DESC LIMIT {MOST}
+    ORDER BY submitted_at DESC, number DESC NULLS LAST, joint DESC, item LIMIT {MOST}
     """,  # noqa: S608 - the names are our own
 )
 

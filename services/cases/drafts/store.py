@@ -43,7 +43,7 @@ _LOCK = text(f"{_LOAD.text} FOR UPDATE")
 _LOCK_REVISION = text("SELECT revision FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant FOR UPDATE")
 _LIST = text(
     f"SELECT {_COLUMNS}, content FROM drafts WHERE applicant = :applicant AND expires_at > :now"  # noqa: S608
-    " AND (CAST(:item AS text) IS NULL OR item = :item) ORDER BY updated_at DESC LIMIT :most"
+    " AND (CAST(:item AS text) IS NULL OR item = :item) ORDER BY updated_at DESC, id LIMIT :most"
 )
 # without this lock two drafts begun at the same time could both take the last free place
 _ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :applicant, 0))")
@@ -73,7 +73,8 @@ _DELETE = with_next(
 )
 
 _LIST_WHOLE = text(
-    f"SELECT {_COLUMNS}, content FROM drafts WHERE applicant = :applicant ORDER BY updated_at DESC LIMIT :most"  # noqa: S608
+    f"SELECT {_COLUMNS}, content FROM drafts WHERE applicant = :applicant"  # noqa: S608
+    " ORDER BY updated_at DESC, id LIMIT :most"
 )
 _DELETE_ALL = text("DELETE FROM drafts WHERE applicant = :applicant")
 

@@ -95,7 +95,8 @@ def reasons_of(session: Session, seal: Seal, evidence: Iterable[Evidence]) -> di
     """
     since, row = {each.id: each.answered_at for each in evidence if each.answered_at}, evidence_checks.c
     said = select(row.id, row.evidence, row.reason, row.compared_at)
-    rows = session.execute(said.where(row.evidence.in_(list(since)), row.reason.is_not(None)).order_by(row.compared_at))
+    explained = said.where(row.evidence.in_(list(since)), row.reason.is_not(None))
+    rows = session.execute(explained.order_by(row.compared_at, row.id))
     return {
         found.evidence: (seal.open_unless_lost(bytes(found.reason), found.id.encode()) or b"").decode()
         for found in rows

@@ -76,7 +76,7 @@ _EARLIER = text(
     SELECT {_COLUMNS}, content FROM evidence
     WHERE applicant = :applicant AND paper = :paper AND source = :source AND status = 'used' AND number IS NOT NULL
         AND (origin IS NULL OR origin = 'joint') AND content IS NOT NULL AND valid_until >= :today
-    ORDER BY answered_at DESC LIMIT :most
+    ORDER BY answered_at DESC, number DESC, document LIMIT :most
     """  # noqa: S608
 )
 _LOCK_PARTS = text(
@@ -135,14 +135,15 @@ _SHARE_CONSENT = text(
     """
     INSERT INTO evidence_consents (id, evidence, applicant, given_by, channel, given_at, until, is_for_all)
     SELECT CAST(:id AS uuid), CAST(:evidence AS uuid), applicant, given_by, channel, given_at, until, is_for_all
-    FROM evidence_consents WHERE evidence = CAST(:other AS uuid) ORDER BY ended_at DESC NULLS FIRST LIMIT 1
+    FROM evidence_consents WHERE evidence = CAST(:other AS uuid)
+    ORDER BY ended_at DESC NULLS FIRST, given_at DESC, id LIMIT 1
     """
 )
 _MEANT_FOR_ALL = text(
     """
     SELECT CAST(e.id AS text) FROM evidence e CROSS JOIN LATERAL (
         SELECT is_for_all AND (ended_at IS NULL OR end_reason = 'case-ended') AS holds
-        FROM evidence_consents WHERE evidence = e.id ORDER BY ended_at DESC NULLS FIRST LIMIT 1
+        FROM evidence_consents WHERE evidence = e.id ORDER BY ended_at DESC NULLS FIRST, given_at DESC, id LIMIT 1
     ) AS last
     WHERE e.number IN (SELECT number FROM joint_parts WHERE joint = :joint) AND last.holds
     """

@@ -84,12 +84,13 @@ _FORMS = text(
 _ENTRY = "at, event, channel, actor, note, details, hall"
 _HISTORY = text(
     f"""
-    SELECT h.number, h.sequence, {", ".join(f"h.{name}" for name in _ENTRY.split(", "))}, p.item, p.position
+    SELECT h.number, h.sequence, {", ".join(f"h.{name}" for name in _ENTRY.split(", "))}, p.item, p.position,
+        NULL AS part_entry
     FROM joint_parts p JOIN case_history h ON h.number = p.number WHERE p.joint = :joint
     UNION ALL
-    SELECT NULL, NULL, b.at, b.event, b.channel, b.actor, NULL, NULL, b.hall, p.item, p.position
+    SELECT NULL, NULL, b.at, b.event, b.channel, b.actor, NULL, NULL, b.hall, p.item, p.position, b.id
     FROM joint_parts p JOIN joint_part_history b ON (b.joint, b.item) = (p.joint, p.item) WHERE p.joint = :joint
-    ORDER BY at, position, sequence NULLS FIRST
+    ORDER BY at, position, sequence NULLS FIRST, part_entry
     """  # noqa: S608
 )
 _BEFORE = text(

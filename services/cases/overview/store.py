@@ -81,7 +81,7 @@ _BEGUN: Final = f"""
     SELECT id, item, channel, updated_at, expires_at, encode(content, 'hex') AS content, {FILED_AS}
     FROM drafts
     WHERE applicant = :applicant AND expires_at > :now
-    ORDER BY updated_at DESC LIMIT :most_drafts
+    ORDER BY updated_at DESC, id LIMIT :most_drafts
 """  # noqa: S608
 _TAKEN: Final = f"""
     SELECT c.item, max(c.submitted_at) AS filed_at, max(r.issued_on) AS granted_on
@@ -106,7 +106,7 @@ _WAITING: Final = {"awaited": _AWAITED, "ready": _READY, "begun": _BEGUN, "unsee
 _OVERVIEW: Final = _together("overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF)
 _BY_STATE: Final = _together("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
 
-_DECLINED: Final = text("SELECT item FROM declined_offers WHERE subject = :subject ORDER BY declined_at DESC")
+_DECLINED: Final = text("SELECT item FROM declined_offers WHERE subject = :subject ORDER BY declined_at DESC, item")
 _DECLINE: Final = text(
     "INSERT INTO declined_offers (subject, item, declined_at) VALUES (:subject, :item, :now) ON CONFLICT DO NOTHING"
 )

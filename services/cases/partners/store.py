@@ -16,7 +16,7 @@ from services.cases.partners.domain import FilingAgreement
 _COLUMNS: Final = ", ".join(field.name for field in fields(FilingAgreement))
 _FIND: Final = text(
     "SELECT name FROM filing_agreements WHERE partner = :partner AND :item = ANY (items)"
-    " AND ended_at IS NULL AND ends_at > :now ORDER BY ends_at DESC LIMIT 1"
+    " AND ended_at IS NULL AND ends_at > :now ORDER BY ends_at DESC, reference LIMIT 1"
 )
 _ADD: Final = text(
     f"""

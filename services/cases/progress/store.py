@@ -51,7 +51,7 @@ _LIST_ACCESS = Prepared(
 )
 _ENDS = text(
     "SELECT number, valid_until, status <> 'valid' AS is_replaced FROM results"
-    " WHERE number = ANY (:numbers) AND (status = 'valid' OR end_reason = 'renewed') ORDER BY serial"
+    " WHERE number = ANY (:numbers) AND (status = 'valid' OR end_reason = 'renewed') ORDER BY number, serial"
 )
 _SUSPENDED = text(
     "SELECT DISTINCT ON (number) number, details -> 'appointment' AS appointment,"
@@ -68,7 +68,7 @@ _HELPERS = Prepared(
 
 _UNSENT: ColumnElement[Any] = literal_column(
     "ARRAY(SELECT document FROM attachments AS file WHERE file.number = case_history.number"  # noqa: S608
-    f" AND file.status IN ('received', 'clean') AND {is_unsent('file')})"
+    f" AND file.status IN ('received', 'clean') AND {is_unsent('file')} ORDER BY file.created_at, file.id)"
 ).label("unsent")
 
 

@@ -100,7 +100,8 @@ _BEGIN_ANEW = text(
     """
 )
 _MEASURE = text(
-    "SELECT min(due_since), count(fault), (array_agg(fault ORDER BY due_since) FILTER (WHERE fault IS NOT NULL))[1]"
+    "SELECT min(due_since), count(fault),"
+    " (array_agg(fault ORDER BY due_since, result) FILTER (WHERE fault IS NOT NULL))[1]"
     " FROM result_seals WHERE next_at IS NOT NULL AND due_since <= :now"
 )
 

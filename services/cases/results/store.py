@@ -75,7 +75,7 @@ _LINE = text(
         CAST(coalesce(r.replaced_by, (
             SELECT next.id FROM results next
             WHERE next.holder = r.holder AND next.issued_at = r.ended_at AND next.paper = r.paper
-                AND r.end_reason = 'renewed' AND next.id <> r.id LIMIT 1
+                AND r.end_reason = 'renewed' AND next.id <> r.id ORDER BY next.number, next.serial LIMIT 1
         )) AS text) AS replaced_by,
         c.status = 'closed' AND c.decision = 'approved'
             AND r.serial = (SELECT max(serial) FROM results own WHERE own.number = r.number) AS is_decided
@@ -137,7 +137,7 @@ _TO_FETCH = text(
     WHERE results.holder = :holder AND results.form = 'decision' AND results.decision = 'approved'
         AND results.status = 'valid' AND cases.status = 'closed' AND cases.delivered_by IS NULL
         AND (cases.papers IS NULL OR cases.papers = 'result-at-hall')
-    ORDER BY results.issued_at DESC LIMIT :most
+    ORDER BY results.issued_at DESC, number DESC LIMIT :most
     """
 )
 _KEEP_DOCUMENT = text(
@@ -146,7 +146,7 @@ _KEEP_DOCUMENT = text(
 )
 _DOCUMENTS = text(
     "SELECT language, encode(sha256, 'hex') AS sha256 FROM result_documents WHERE result = CAST(:result AS uuid)"
-    " ORDER BY made_at DESC, language LIMIT :most"
+    " ORDER BY made_at DESC, language, sha256 LIMIT :most"
 )
 _ADD_DOWNLOAD = text(
     "INSERT INTO result_downloads (result, at, channel, actor, actor_subject, language, hall)"

@@ -59,7 +59,7 @@ _CLAIM = text(
             FOR UPDATE SKIP LOCKED
         ) AS due
         WHERE registries.name = ANY(:held)
-        ORDER BY due.next_attempt_at LIMIT :most
+        ORDER BY due.next_attempt_at, due.id LIMIT :most
     )
     RETURNING CAST(id AS text) AS id, CAST(evidence AS text) AS evidence, number, asks, registry, kind, item,
         attempts, keys
@@ -270,7 +270,8 @@ def agreements_of(session: Session, source: str) -> list[Agreement]:
 def list_agreements(session: Session) -> list[Agreement]:
     """List all agreements by source, including ended ones."""
     row = source_agreements.c
-    return [_agreement(found) for found in session.execute(select(source_agreements).order_by(row.source, row.made_at))]
+    statement = select(source_agreements).order_by(row.source, row.made_at, row.reference)
+    return [_agreement(found) for found in session.execute(statement)]
 
 
 def extend_agreement(session: Session, source: str, reference: str, ends_at: datetime) -> Agreement | None:

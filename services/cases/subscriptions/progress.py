@@ -103,7 +103,7 @@ def list_replays(session: Session, subscription: Subscription, before: datetime 
     )
     if before is not None:
         statement = statement.where(replays.c.requested_at < before)
-    rows = session.execute(statement.order_by(replays.c.requested_at.desc()).limit(limit))
+    rows = session.execute(statement.order_by(replays.c.requested_at.desc(), replays.c.id).limit(limit))
     return [Replay(*row) for row in rows]
 
 

@@ -200,7 +200,9 @@ def _visible(*conditions: Any) -> Select[Any]:
     """
     by_name = (subscriptions.c.owner, subscriptions.c.name)
     newest = select(*_SUBSCRIPTION).ext(distinct_on(*by_name)).where(*conditions)
-    latest = newest.order_by(*by_name, subscriptions.c.created_at.desc()).subquery()
+    # of two with the same time, the later one is the one that was not removed, whose null sorts first
+    by_age = (subscriptions.c.created_at.desc(), subscriptions.c.removed_at.desc())
+    latest = newest.order_by(*by_name, *by_age, subscriptions.c.id).subquery()
     return select(latest).where(latest.c.end_reason.is_distinct_from(BY_OWNER)).order_by(latest.c.owner, latest.c.name)
 
 

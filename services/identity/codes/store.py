@@ -75,7 +75,7 @@ def find_live(session: Session, series: str, now: datetime) -> str | None:
     """Return the id of the newest one-time code of a series that can still be entered, or None. Codes that nobody gets
     are found, too, so that the caller does not learn whether there is such a person."""
     newest = select(codes.c.challenge).where(codes.c.series == series, *_live(now))
-    return session.execute(newest.order_by(codes.c.issued_at.desc()).limit(1)).scalar()
+    return session.execute(newest.order_by(codes.c.issued_at.desc(), codes.c.challenge).limit(1)).scalar()
 
 
 def attempt(

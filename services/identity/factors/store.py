@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from sqlalchemy import delete, exists, func, insert, select, update
+from sqlalchemy.dialects.postgresql import aggregate_order_by
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.database import Session
@@ -28,7 +29,8 @@ _PENDING = [pending_sign_ins.c[field.name] for field in fields(PendingSignIn)]
 
 def get_factors(session: Session, subject: str) -> Factors:
     """Return the second factors of the account. All are read in one statement, because every sign-in needs them."""
-    codes = select(func.array_agg(code_factors.c.kind)).where(code_factors.c.subject == subject)
+    kind = code_factors.c.kind
+    codes = select(func.array_agg(aggregate_order_by(kind, kind))).where(code_factors.c.subject == subject)
     unused = (recovery_codes.c.subject == subject, recovery_codes.c.used_at.is_(None))
     row = session.execute(
         select(
@@ -190,7 +192,7 @@ def get_passkey(session: Session, credential_id: str) -> Any | None:
 
 
 def list_passkeys(session: Session, subject: str) -> list[Any]:
-    found = select(passkeys).where(passkeys.c.subject == subject).order_by(passkeys.c.added_at)
+    found = select(passkeys).where(passkeys.c.subject == subject).order_by(passkeys.c.added_at, passkeys.c.id)
     return list(session.execute(found))
 
 

@@ -55,7 +55,7 @@ def list_named(session: Session, vault: Vault, said: str) -> list[Person]:
     )
     by_user_name = _select(_NAMED).where(_ACCOUNT.username == (normalize_username(said) or ""))
     persons: dict[str, Person] = {}
-    for found in session.execute(by_what_is_theirs.union_all(by_user_name).order_by("place")):
+    for found in session.execute(by_what_is_theirs.union_all(by_user_name).order_by("place", "subject")):
         # list a person only once, even if their own address is also their user name
         persons.setdefault(found.subject, _person(found))
     return list(persons.values())

@@ -39,8 +39,8 @@ def list_of_entries(session: Session, entry_ids: Sequence[str]) -> list[Any]:
 
 def list_of_account(session: Session, account: str) -> list[Any]:
     """Return the reports that a citizen has made about the access log, the newest first, at most 1,000."""
-    found = select(reports).where(reports.c.account == account).order_by(reports.c.reported_at.desc()).limit(1_000)
-    return list(session.execute(found))
+    found = select(reports).where(reports.c.account == account)
+    return list(session.execute(found.order_by(reports.c.reported_at.desc(), reports.c.id).limit(1_000)))
 
 
 def lock(session: Session, report: str) -> Any | None:

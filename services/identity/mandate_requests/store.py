@@ -43,30 +43,30 @@ _FIRST = Prepared(
         FROM mandate_requests AS asked JOIN accounts AS agent ON agent.subject = asked.agent
         WHERE asked.phone_index = (SELECT blind_index FROM own) AND asked.answer IS NULL
             AND asked.agent <> :subject AND asked.asked_at > :waits_since AND agent.closed_at IS NULL
-        ORDER BY asked.asked_at DESC LIMIT 5)
+        ORDER BY asked.asked_at DESC, asked.id LIMIT 5)
         UNION ALL
         (SELECT id::text, 'asked', named, item, NULL, asked_at
         FROM mandate_requests WHERE agent = :subject AND answer IS NULL AND asked_at > :waits_since
-        ORDER BY asked_at DESC LIMIT 5)
+        ORDER BY asked_at DESC, id LIMIT 5)
         UNION ALL
         (SELECT agreed.id::text, 'counter', other.name, NULL, NULL, agreed.answered_at
         FROM mandate_requests AS agreed
         JOIN accounts AS other ON other.subject IN (agreed.agent, agreed.principal) AND other.subject <> :subject
         WHERE (agreed.agent = :subject OR agreed.principal = :subject)
             AND agreed.answer = 'agreed' AND agreed.mandate IS NULL AND agreed.answered_at > :agreed_since
-        ORDER BY agreed.answered_at DESC LIMIT 5)
+        ORDER BY agreed.answered_at DESC, agreed.id LIMIT 5)
         UNION ALL
         (SELECT held.id::text, 'acts', principal.name, held.item, held.number, held.accepted_at
         FROM mandates AS held JOIN accounts AS principal ON principal.subject = held.principal
         WHERE held.agent = :subject AND held.accepted_at IS NOT NULL AND held.ended_at IS NULL AND held.ends_at > :now
             AND principal.closed_at IS NULL
-        ORDER BY held.accepted_at DESC LIMIT 5)
+        ORDER BY held.accepted_at DESC, held.id LIMIT 5)
         UNION ALL
         -- mandates that have ended, too: the history of a case still names their agents
         (SELECT agent.subject, 'helps', agent.name, NULL, NULL, max(held.accepted_at)
         FROM mandates AS held JOIN accounts AS agent ON agent.subject = held.agent
         WHERE held.principal = :subject AND held.accepted_at IS NOT NULL AND agent.closed_at IS NULL
-        GROUP BY agent.subject ORDER BY max(held.accepted_at) DESC LIMIT 20)
+        GROUP BY agent.subject ORDER BY max(held.accepted_at) DESC, agent.subject LIMIT 20)
     ) AS shown
     """,
 )
@@ -173,7 +173,8 @@ def list_of(session: Session, subject: str) -> list[NamedRequest]:
         .join(tables.accounts, agent.subject == row.agent)
         .outerjoin(principal, (principal.c.subject == row.principal) & (row.answer == AGREED))
     )
-    rows = session.execute(found.where(is_mine, agent.closed_at.is_(None)).order_by(row.asked_at.desc()).limit(_MOST))
+    found = found.where(is_mine, agent.closed_at.is_(None))
+    rows = session.execute(found.order_by(row.asked_at.desc(), row.id).limit(_MOST))
     return [_named(each) for each in rows]
 
 

@@ -30,7 +30,7 @@ _CLAIM = text(
             FOR UPDATE SKIP LOCKED
         ) AS due
         WHERE clients.backchannel_logout_uri IS NOT NULL AND NOT clients.is_disabled
-        ORDER BY due.next_attempt_at LIMIT :most
+        ORDER BY due.next_attempt_at, due.id LIMIT :most
     )
     RETURNING id, client_id, subject, sid, attempts
     """

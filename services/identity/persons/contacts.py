@@ -30,7 +30,7 @@ _FIND = Prepared(
         EXISTS (SELECT FROM recently WHERE key = wanted.look AND until > :now) AS is_noted,
         (
             SELECT agent FROM mandates WHERE principal = account.subject AND kind = 'guardianship'
-                AND ended_at IS NULL AND ends_at > :now ORDER BY created_at DESC LIMIT 1
+                AND ended_at IS NULL AND ends_at > :now ORDER BY created_at DESC, id LIMIT 1
         ) AS guardian
     FROM unnest(CAST(:subjects AS text[]), CAST(:looks AS bytea[])) AS wanted (subject, look)
     JOIN accounts AS account ON account.subject = wanted.subject AND account.closed_at IS NULL

@@ -31,7 +31,7 @@ _FIND = Prepared(
     )
     LEFT JOIN postal_addresses AS postal ON postal.subject = account.subject
     WHERE account.subject = ANY (:subjects) AND account.closed_at IS NULL AND account.disabled_at IS NULL
-    ORDER BY account.subject
+    ORDER BY account.subject, known.kind
     """,
 )
 

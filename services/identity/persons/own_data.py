@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, Final
 
-from sqlalchemy import Column, Table, select
+from sqlalchemy import Column, DateTime, Table, select
 
 from chassis.database import Session
 from contracts import access
@@ -136,7 +136,9 @@ def _parts(
 
 def _rows(session: Session, whose: Column[Any], subject: str, names: tuple[str, ...]) -> list[dict[str, Any]]:
     table: Table = whose.table
-    found = select(*(table.c[name] for name in names)).where(whose == subject).limit(MOST_ROWS)
+    columns = [table.c[name] for name in names]
+    times = [column for column in columns if isinstance(column.type, DateTime)]
+    found = select(*columns).where(whose == subject).order_by(*times, *table.primary_key).limit(MOST_ROWS)
     return [{name: _plain(value) for name, value in row._mapping.items()} for row in session.execute(found)]
 
 

@@ -35,7 +35,7 @@ _COPY = text(
         FROM security_notices AS refused JOIN security_notice_addresses AS lost ON lost.notice = refused.id
         WHERE refused.subject = :subject AND refused.change = :refused AND refused.expires_at > :now
             AND refused.id <> :notice AND lost.is_displaced
-        ORDER BY lost.kind, refused.told_at DESC
+        ORDER BY lost.kind, refused.told_at DESC, refused.id
     ) AS displaced
     WHERE NOT EXISTS (
         SELECT FROM identifiers AS present

@@ -75,7 +75,7 @@ def list_people(session: Session, upstream: str) -> list[Person]:
     )
     return [
         _person_of(row, ids[row.subject], given.get(row.subject))
-        for row in session.execute(found.order_by(_ACCOUNT.username))
+        for row in session.execute(found.order_by(_ACCOUNT.username, _ACCOUNT.subject))
     ]
 
 

@@ -16,7 +16,9 @@ from services.identity.upstreams.tables import upstream_arrivals, upstream_links
 _UPSTREAM, _LINK, _ARRIVAL = upstreams.c, upstream_links.c, upstream_arrivals.c
 
 _LABEL = func.jsonb_build_object("name", _UPSTREAM.name, "label", _UPSTREAM.label, "is_open", _UPSTREAM.is_open)
-LABELS = select(func.jsonb_agg(aggregate_order_by(_LABEL, _UPSTREAM.added_at), type_=JSONB)).scalar_subquery()
+LABELS = select(
+    func.jsonb_agg(aggregate_order_by(_LABEL, _UPSTREAM.added_at, _UPSTREAM.name), type_=JSONB)
+).scalar_subquery()
 """The `name` and the `label` of each upstream, and whether the sign-in page shows its button (`is_open`). It is None if
 there is no upstream. It is one value, so that another statement can read it, too."""
 
@@ -42,7 +44,7 @@ def get(session: Session, name: str) -> UpstreamRow | None:
 
 
 def list_all(session: Session) -> list[UpstreamRow]:
-    return [_row_of(row) for row in session.execute(select(upstreams).order_by(upstreams.c.added_at))]
+    return [_row_of(row) for row in session.execute(select(upstreams).order_by(_UPSTREAM.added_at, _UPSTREAM.name))]
 
 
 def _row_of(row: Any) -> UpstreamRow:

@@ -100,7 +100,7 @@ def list_batches(session: Session, office: Office) -> Sequence[Any]:
     printed_at = func.min(_ROW.printed_at)
     found = select(_ROW.reference.label("id"), printed_at.label("printed_at"), func.count().label("letters"))
     printed = found.where(*_of(office), _ROW.status == PRINTED).group_by(_ROW.reference)
-    return session.execute(printed.order_by(printed_at.desc())).all()
+    return session.execute(printed.order_by(printed_at.desc(), _ROW.reference)).all()
 
 
 def put_into_batch(session: Session, office: Office, ids: Collection[str], batch: str) -> int:
@@ -141,7 +141,7 @@ def find_posted(session: Session, office: Office, first: str, last: str) -> str 
     """Return the id of a posted letter whose id is between `first` and `last`, or None. `range_of` finds these limits
     from the number on the letter."""
     found = select(cast(_ROW.id, String)).where(*_of(office), _ROW.status == "sent", _ROW.id.between(first, last))
-    return session.execute(found.limit(1)).scalar()
+    return session.execute(found.order_by(_ROW.id).limit(1)).scalar()
 
 
 def list_late(session: Session, before: datetime) -> Sequence[Any]:

@@ -47,7 +47,7 @@ _WITHDRAW = text("UPDATE message_texts SET published_at = NULL WHERE event = :ev
 _PUBLISHED = text(
     """
     SELECT DISTINCT ON (event, channel) event, channel, version, texts, approved FROM message_texts
-    WHERE published_at IS NOT NULL ORDER BY event, channel, published_at DESC
+    WHERE published_at IS NOT NULL ORDER BY event, channel, published_at DESC, version DESC
     """
 )
 _FIND = text(

@@ -56,7 +56,7 @@ _COUNT = text("SELECT count(DISTINCT (place, burst)) FROM waiting_ratings WHERE 
 _LIST_CHECKS = text(
     """
     SELECT checked_at, kind, ratings, is_counted, places.name FROM burst_checks JOIN places ON places.id = place
-    ORDER BY checked_at DESC LIMIT 20
+    ORDER BY checked_at DESC, burst_checks.id DESC LIMIT 20
     """
 )
 _CHECK = text(

@@ -35,7 +35,7 @@ _SERVED = text(
     f"""
     SELECT contacts, department, region, item, hall, served_at FROM (
         SELECT contacts, department, region, item, hall, max(at) AS served_at, row_number() OVER (
-            PARTITION BY contacts, department, region, item, hall ORDER BY max(at) DESC
+            PARTITION BY contacts, department, region, item, hall ORDER BY max(at) DESC, applicant
         ) AS place
         FROM encounters
         JOIN unnest(CAST(:departments AS text[]), CAST(:regions AS text[]), CAST(:since AS timestamptz[]))

@@ -45,7 +45,7 @@ _HELD = text(
 _FIGURES = text(
     f"""
     SELECT GROUPING({_LISTED}) AS missing, {_LISTED}, {_SUMS} FROM figures
-    WHERE month BETWEEN :since AND :until{_CHOSEN} GROUP BY GROUPING SETS ({_SETS}) ORDER BY month
+    WHERE month BETWEEN :since AND :until{_CHOSEN} GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
     """  # noqa: S608 - the names are our own
 )
 _KNOWN = text(

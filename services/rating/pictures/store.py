@@ -52,7 +52,7 @@ _TAKE_BACK = text(
 _LIST = text(
     """
     SELECT matter, entry, CAST(id AS text) AS id FROM pictures
-    WHERE matter = ANY (:matters) AND NOT is_unwanted ORDER BY matter, entry, place
+    WHERE matter = ANY (:matters) AND NOT is_unwanted ORDER BY matter, entry, place, id
     """
 )
 _LIST_OF_OPINIONS = text(
@@ -61,7 +61,7 @@ _LIST_OF_OPINIONS = text(
         SELECT id, opinion FROM rectifications WHERE opinion = ANY (:opinions)
         UNION ALL SELECT each, each FROM unnest(CAST(:opinions AS text[])) AS each
     ) AS kept (matter, opinion) USING (matter)
-    WHERE NOT is_unwanted ORDER BY opinion, entry, place
+    WHERE NOT is_unwanted ORDER BY opinion, entry, place, pictures.id
     """
 )
 _GET = text(

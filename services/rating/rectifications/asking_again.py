@@ -45,7 +45,7 @@ _SERVED = text(
     """
     SELECT DISTINCT applicant FROM (
         SELECT applicant, max(at) >= since AS is_late, row_number() OVER (
-            PARTITION BY department, region, since, max(at) >= since ORDER BY max(at) DESC
+            PARTITION BY department, region, since, max(at) >= since ORDER BY max(at) DESC, applicant
         ) AS place
         FROM (
             SELECT department, region, applicant, at, is_rated FROM encounters

@@ -42,21 +42,21 @@ _COUNT = text("UPDATE rectifications SET told = told + 1 WHERE id = :id RETURNIN
 _OF_OPINION = text(
     """
     SELECT id FROM rectifications JOIN matters USING (id)
-    WHERE opinion = :opinion AND (closed_at IS NULL OR NOT :is_open) ORDER BY closed_at DESC LIMIT 1
+    WHERE opinion = :opinion AND (closed_at IS NULL OR NOT :is_open) ORDER BY closed_at DESC, id LIMIT 1
     """
 )
 _OF_CASE = text(
     """
     SELECT id FROM matters
     WHERE number = :number AND kind = 'rectification' AND status <> 'marked' AND outcome IS DISTINCT FROM 'dismissed'
-    ORDER BY status = 'asked' DESC, closed_at DESC LIMIT 1
+    ORDER BY status = 'asked' DESC, closed_at DESC, id LIMIT 1
     """
 )
 _OF_OPINIONS = text(
     """
     SELECT DISTINCT ON (opinion) opinion, id, status, due_on, region FROM rectifications JOIN matters USING (id)
     WHERE opinion = ANY (:opinions) AND status <> 'marked' AND outcome IS DISTINCT FROM 'dismissed'
-    ORDER BY opinion, closed_at DESC
+    ORDER BY opinion, closed_at DESC, id
     """
 )
 
