@@ -11,6 +11,7 @@ import importlib
 import io
 import json
 import logging
+import os
 import re
 import resource
 import signal
@@ -47,7 +48,6 @@ MOST_WAITED: Final = 120
 _ROOT: Final = Path(__file__).parents[2]
 _ENDED_BY_LIMITS: Final = (-signal.SIGALRM, -signal.SIGXCPU, -signal.SIGKILL)
 _PIPE: Final = subprocess.PIPE
-_NOWHERE: Final = subprocess.DEVNULL
 _MAX_STATUS: Final = 64
 _MAX_RESULT: Final = 256 * 1024 * 1024
 """More bytes than any task returns. The limit protects the gateway's memory."""
@@ -71,21 +71,20 @@ def _call(task: Task, open_file: Callable[[], IO[bytes]], arguments: tuple[Any, 
     environment = {"MALLOC_ARENA_MAX": "1"}
     with (
         open_file() as file,
-        subprocess.Popen(command, cwd=_ROOT, env=environment, stdin=_PIPE, stdout=_PIPE, stderr=_NOWHERE) as process,
+        subprocess.Popen(command, cwd=_ROOT, env=environment, stdin=_PIPE, stdout=_PIPE, stderr=_PIPE) as process,
     ):
         output = cast(IO[bytes], process.stdout)
         # a process that has been taken over could ignore its own alarm
         timeout = threading.Timer(MOST_WAITED, process.kill)
         timeout.start()
         try:
-            # the process writes this line before it has read anything untrusted
-            for feature in output.readline().decode().split():
-                _warn_once(feature)
             _send(file, cast(IO[bytes], process.stdin))
             status, made = output.readline(_MAX_STATUS).strip(), output.read(_MAX_RESULT)
             if len(made) == _MAX_RESULT:
                 process.kill()
             process.wait()
+            for feature in sandbox.FEATURES.intersection(cast(IO[bytes], process.stderr).read().decode().split()):
+                _warn_once(feature)
         except BaseException:
             process.kill()
             raise
@@ -159,12 +158,20 @@ def _response(task: Task, arguments: list[Any]) -> bytes:
     return _SAME if made is None else _MADE + b"\n" + made
 
 
+def _enter_sandbox() -> None:
+    """Enter the sandbox, and name on the standard error the features that it lacks. Nothing else gets there later."""
+    with os.fdopen(os.dup(sys.stderr.fileno()), "w") as report:
+        with Path(os.devnull).open("wb") as nowhere:
+            os.dup2(nowhere.fileno(), sys.stderr.fileno())
+        report.write(" ".join(sandbox.enter()))
+
+
 def _main(module: str, name: str, arguments: str) -> None:
+    # after an update in place, a gateway of the previous release starts this code, so arguments and output must stay
     _limit()
     task = getattr(importlib.import_module(module), name)
+    _enter_sandbox()
     output = sys.stdout.buffer
-    output.write(" ".join(sandbox.enter()).encode() + b"\n")
-    output.flush()
     try:
         output.write(_response(task, json.loads(arguments)))
     except Exception as error:

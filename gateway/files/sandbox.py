@@ -23,6 +23,7 @@ from chassis.libheif import DPKG_STATUS
 
 SECCOMP: Final = "seccomp"
 LANDLOCK: Final = "Landlock"
+FEATURES: Final = frozenset((SECCOMP, LANDLOCK))
 
 _OUR_CODE: Final = ("gateway", "chassis", "contracts")
 """These packages are readable, but not the folder around them: in a checkout it has `.env` and the data in `var/`."""

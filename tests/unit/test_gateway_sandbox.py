@@ -17,7 +17,7 @@ import pytest
 
 from gateway.files import apart
 from gateway.files.refusal import FileRefused
-from tests.unit import picture_tasks
+from tests.unit import files, picture_tasks
 
 pytestmark = pytest.mark.slow
 
@@ -107,3 +107,10 @@ def test_a_crash_is_logged_without_anything_from_the_file(caplog, capfd) -> None
         call(picture_tasks.crash)
     assert "KeyError" in caplog.text
     assert "a name from the file" not in caplog.text + capfd.readouterr().err
+
+
+def test_a_gateway_of_the_previous_release_understands_its_output() -> None:
+    """After an update in place, that gateway starts the new code until it is restarted."""
+    command = [sys.executable, "-m", apart.__name__, "gateway.files.thumbnails", "reduced", "[8]"]
+    output = subprocess.run(command, input=files.picture("PNG"), capture_output=True, check=True).stdout
+    assert output.startswith(b"made\n\xff\xd8\xff")
