@@ -28,7 +28,7 @@ _GENERATED: Final = ("one_hall_client",)
 def deptry(folders: Sequence[str], requirements: Sequence[str]) -> int:
     ours = (*(folder for part in PARTS.values() for folder in part), *_GENERATED)
     command = [
-        *(Path(sys.executable).with_name("deptry"), *folders, "--no-ansi"),
+        *(str(Path(sys.executable).with_name("deptry")), *folders, "--no-ansi"),
         # with pyproject.toml, it would look for the requirements there
         *("--config", os.devnull, "--requirements-files", ",".join(requirements)),
         *("--exclude", ".*/node_modules/", "--exclude", "deploy/departments/packages/"),

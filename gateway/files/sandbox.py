@@ -29,7 +29,7 @@ _OUR_CODE: Final = ("gateway", "chassis", "contracts")
 """These packages are readable, but not the folder around them: in a checkout it has `.env` and the data in `var/`."""
 _OF_SYSTEM: Final = (
     *("/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/local/lib", "/usr/local/lib64", "/etc/ld.so.cache"),
-    *("/usr/share/fonts", "/usr/local/share/fonts", DPKG_STATUS),
+    *("/usr/share/fonts", "/usr/local/share/fonts", str(DPKG_STATUS)),
 )
 
 _CALLS: Final = (
