@@ -62,7 +62,7 @@ def lock_account(session: Session, subject: str) -> None:
 
 def account_of(row: Any) -> Account:
     values = {field.name: getattr(row, field.name) for field in fields(Account)}
-    values["roles"] = tuple(row.roles)
+    values |= {"roles": tuple(row.roles), "paused_roles": tuple(row.paused_roles)}
     return Account(**values)
 
 

@@ -35,6 +35,7 @@ accounts = Table(
     Column("email", Text),  # plain text of older accounts, until it is sealed in `identifiers`
     Column("locale", Text, nullable=False),
     Column("roles", Words, nullable=False),
+    Column("paused_roles", Words, nullable=False, server_default="{}"),  # see `Account.paused_roles`
     Column("department", Text),
     Column("assurance", SmallInteger, nullable=False, server_default="1"),
     Column("sequence", BigInteger, nullable=False),

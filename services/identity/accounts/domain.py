@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from contracts.errors import Fault, InvalidInput
-from services.identity.accounts.roles import staff_faults
+from services.identity.accounts.roles import staff_faults, usable
 from services.identity.text import UNSTORABLE, is_text
 
 LOCALES = ("zh-Hans", "zh-Hant", "en")
@@ -32,6 +32,9 @@ class Account:
     `department`, and a clerk works at their `hall` (`accounts.roles`). `assurance` says how well the person's identity
     was checked (see the module `assurance`).
 
+    `paused_roles` come from an external login that no longer accepts the person's token (`staff.offices`). They grant
+    nothing, but the person is still staff, so the stricter rules for signing in apply.
+
     The phone number, email address and ID number are not in this class. They are encrypted in the database, and
     decrypted only where they are needed (`identifiers.store`).
     """
@@ -44,6 +47,12 @@ class Account:
     department: str | None = None
     assurance: int = 1
     hall: str | None = None
+    paused_roles: tuple[str, ...] = ()
+
+    @property
+    def usable_roles(self) -> tuple[str, ...]:
+        """The roles with which the person may work now."""
+        return usable(self.roles, self.paused_roles)
 
     @property
     def shown(self) -> str:

@@ -24,6 +24,11 @@ def in_order(roles: Iterable[str]) -> tuple[str, ...]:
     return tuple(sorted(dict.fromkeys(roles), key=lambda role: (*STAFF_ROLES, role).index(role)))
 
 
+def usable(roles: Iterable[str], paused: Collection[str]) -> tuple[str, ...]:
+    """Return the roles that are not paused. Supervisors and editors work only as officers."""
+    return Post(tuple(roles)).revoked(paused).roles if paused else tuple(roles)
+
+
 @dataclass(frozen=True, slots=True)
 class Post:
     """The roles of a member of staff, and the department and the hall where the person works. A citizen's post has no

@@ -1,5 +1,14 @@
 SET LOCAL check_function_bodies = false;
 
+CREATE FUNCTION forget_office_token() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+        BEGIN
+            UPDATE office_posts SET renewal = NULL, sign_out_hint = NULL, groups = '{}'
+            WHERE subject = OLD.subject AND upstream = OLD.upstream;
+            RETURN NULL;
+        END $$;
+
 CREATE FUNCTION notify_outbox() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify('outbox', ''); RETURN NULL; END $$;
@@ -98,6 +107,7 @@ CREATE TABLE accounts (
     language_chosen boolean DEFAULT false NOT NULL,
     joined_to text,
     large_text boolean,
+    paused_roles text[] DEFAULT '{}'::text[] NOT NULL,
     CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3)))
 );
 
@@ -385,7 +395,17 @@ CREATE TABLE office_posts (
     department text,
     hall text,
     renewal bytea,
-    refused_at timestamp with time zone
+    refused_at timestamp with time zone,
+    sign_out_hint bytea,
+    check_error text
+);
+
+CREATE TABLE office_revocations (
+    upstream text NOT NULL,
+    person_hash bytea NOT NULL,
+    roles text[] NOT NULL,
+    groups text[] NOT NULL,
+    post text NOT NULL
 );
 
 CREATE TABLE offices (
@@ -713,7 +733,8 @@ CREATE TABLE upstreams (
     source text NOT NULL,
     options bytea NOT NULL,
     is_open boolean NOT NULL,
-    added_at timestamp with time zone NOT NULL
+    added_at timestamp with time zone NOT NULL,
+    added_options jsonb DEFAULT '{}'::jsonb NOT NULL
 );
 
 CREATE TABLE user_code_tries (
@@ -745,7 +766,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0048');
+INSERT INTO alembic_version VALUES ('0049');
 
 INSERT INTO history VALUES (0);
 
@@ -859,6 +880,9 @@ ALTER TABLE ONLY mandates
 
 ALTER TABLE ONLY office_posts
     ADD CONSTRAINT office_posts_pkey PRIMARY KEY (subject);
+
+ALTER TABLE ONLY office_revocations
+    ADD CONSTRAINT office_revocations_pkey PRIMARY KEY (upstream, person_hash);
 
 ALTER TABLE ONLY offices
     ADD CONSTRAINT offices_pkey PRIMARY KEY (upstream);
@@ -1106,6 +1130,8 @@ CREATE TRIGGER access_log_is_sealed_only BEFORE UPDATE ON access_log FOR EACH RO
 
 CREATE TRIGGER access_log_stays BEFORE TRUNCATE ON access_log FOR EACH STATEMENT EXECUTE FUNCTION refuse_change_of_access_log();
 
+CREATE TRIGGER forget_office_token AFTER DELETE ON upstream_links FOR EACH ROW EXECUTE FUNCTION forget_office_token();
+
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
 
 CREATE TRIGGER wake AFTER INSERT ON logout_notices FOR EACH STATEMENT EXECUTE FUNCTION wake();
@@ -1181,6 +1207,9 @@ ALTER TABLE ONLY office_posts
 
 ALTER TABLE ONLY office_posts
     ADD CONSTRAINT office_posts_upstream_fkey FOREIGN KEY (upstream) REFERENCES offices(upstream) ON DELETE CASCADE;
+
+ALTER TABLE ONLY office_revocations
+    ADD CONSTRAINT office_revocations_upstream_fkey FOREIGN KEY (upstream) REFERENCES offices(upstream) ON DELETE CASCADE;
 
 ALTER TABLE ONLY offices
     ADD CONSTRAINT offices_upstream_fkey FOREIGN KEY (upstream) REFERENCES upstreams(name) ON DELETE CASCADE;

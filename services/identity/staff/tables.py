@@ -27,4 +27,18 @@ office_posts = Table(
     Column("hall", Text),
     Column("renewal", LargeBinary),  # an encrypted token with which the upstream is asked for the person again
     Column("refused_at", Moment),  # since when the upstream no longer accepts that token
+    Column("sign_out_hint", LargeBinary),  # the newest ID token, encrypted
+    Column("check_error", Text),  # why the last check of this person had no result
 )
+"""When a link is deleted, a trigger clears the tokens and the groups that came with it."""
+
+office_revocations = Table(
+    "office_revocations",
+    metadata,
+    Column("upstream", Text, ForeignKey("offices.upstream", ondelete="CASCADE"), primary_key=True),
+    Column("person_hash", LargeBinary, primary_key=True),  # SHA-256 of the person's id at the upstream
+    Column("roles", ARRAY(Text), nullable=False),  # the roles that an operator has revoked
+    Column("groups", ARRAY(Text), nullable=False),  # the person's groups at that time
+    Column("post", Text, nullable=False),  # what these groups gave (`Post.words`)
+)
+"""It refers to no account, so that a revocation outlasts the account and the link."""

@@ -59,7 +59,7 @@ class Asker:
         self._loop = loop
         keys = call().keys
         self._states = States(keys.cookie_key, keys.other_key)
-        self._opened: dict[str, tuple[bytes, Upstream]] = {}
+        self._opened: dict[str, tuple[UpstreamRow, Upstream]] = {}
         self._http: httpx2.AsyncClient | None = None
 
     def leave(
@@ -166,10 +166,10 @@ class Asker:
         if row is None or row.kind not in KINDS or not (row.is_open or may_look) or (look is not None and not may_look):
             raise NotFound("upstream", name)
         known = self._opened.get(name)
-        if known is None or known[0] != row.options:
+        if known is None or known[0] != row:
             kind = KINDS[row.kind]
             options = open_options(call.keys.seal(PURPOSE), kind, row)
-            known = self._opened[name] = row.options, kind.open(options, self._client(), clock.now)
+            known = self._opened[name] = row, kind.open(options, self._client(), clock.now)
             for outcome in ("answered", *(fault.word for fault in Fault.__subclasses__())):
                 # Prometheus does not see the first fault if its counter begins with it
                 metrics.upstream_sign_ins.labels(name, outcome)

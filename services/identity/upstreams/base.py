@@ -13,7 +13,7 @@ from datetime import datetime
 from typing import Any, Protocol, runtime_checkable
 
 import httpx2
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel, ConfigDict, Field
 
 
 @dataclass(frozen=True, slots=True)
@@ -225,6 +225,20 @@ class Options(BaseModel):
         """A text that says who issues the ids of people (`Person.subject`), for example the address of the upstream and
         our id there. It can't change later, because people are linked by these ids."""
         raise NotImplementedError
+
+    @classmethod
+    def added_fields(cls) -> set[str]:
+        """Return the names of the settings that were declared with `added`."""
+        return {name for name, field in cls.model_fields.items() if field.json_schema_extra == _ADDED}
+
+
+_ADDED: dict[str, Any] = {"added": True}
+
+
+def added(default: Any, description: str) -> Any:
+    """Declare a setting that a released kind gains. Release 0.4 cannot open a login with an unknown key among its
+    encrypted settings, so this one is stored beside them, in plain text. It must not be a secret."""
+    return Field(default=default, description=description, json_schema_extra=_ADDED)
 
 
 @dataclass(frozen=True, slots=True)

@@ -44,7 +44,8 @@ def add_upstream(tx: Transaction, kind: Kind, name: str, label: Mapping[str, str
     if known is not None and (known.kind, known.source) != (kind.name, options.source):
         raise InvalidInput([Fault(pointer="/name", rule="not", value=f"the name of another login, {known.source}")])
     sealed = close_options(tx.keys.seal(PURPOSE), name, options)
-    row = UpstreamRow(name, kind.name, dict(label), options.source, sealed, is_open=False, added_at=tx.now)
+    plain = options.model_dump(include=options.added_fields(), exclude_defaults=True)
+    row = UpstreamRow(name, kind.name, dict(label), options.source, sealed, False, tx.now, plain)
     store.save(tx.session, row)
     return options
 
@@ -67,14 +68,16 @@ def _rule_of(error: Any) -> str:
 def close_options(seal: Seal, name: str, options: Options) -> bytes:
     plain = {
         field: value.get_secret_value() if isinstance(value, SecretStr) else value
-        for field, value in options.model_dump().items()
+        for field, value in options.model_dump(exclude=options.added_fields()).items()
     }
     return seal.close(json.dumps(plain).encode(), name.encode())
 
 
 def open_options(seal: Seal, kind: Kind, row: UpstreamRow) -> Options:
     """Return the settings of an upstream. Raise `SealedOtherwise` if they were encrypted with a lost key."""
-    return kind.options(**json.loads(seal.open(row.options, row.name.encode())))
+    stored = json.loads(seal.open(row.options, row.name.encode())) | row.added_options
+    # a later release may have stored settings that this one does not know
+    return kind.options(**{field: value for field, value in stored.items() if field in kind.options.model_fields})
 
 
 def set_open(tx: Transaction, name: str, *, is_open: bool) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
@@ -27,7 +27,7 @@ there is no upstream. It is one value, so that another statement can read it, to
 class UpstreamRow:
     """An upstream (an external login), as it is stored. `label` is its name on the button, by language. `source` names
     who gives people their ids there, such as the issuer: it cannot change. `options` are the encrypted settings of its
-    kind."""
+    kind, and `added_options` those that are stored in plain text (`base.added`)."""
 
     name: str
     kind: str
@@ -36,6 +36,7 @@ class UpstreamRow:
     options: bytes
     is_open: bool
     added_at: datetime
+    added_options: dict[str, Any] = field(default_factory=dict)
 
 
 def get(session: Session, name: str) -> UpstreamRow | None:
@@ -60,7 +61,7 @@ def list_labels(session: Session) -> list[dict[str, Any]]:
 def save(session: Session, row: UpstreamRow) -> None:
     """Save a new or changed upstream. A known one stays open or closed, as it was."""
     values = {name: getattr(row, name) for name in UpstreamRow.__slots__}
-    changed = {name: values[name] for name in ("label", "options")}
+    changed = {name: values[name] for name in ("label", "options", "added_options")}
     session.execute(upsert(upstreams).values(values).on_conflict_do_update(index_elements=["name"], set_=changed))
 
 

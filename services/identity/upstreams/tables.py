@@ -18,6 +18,7 @@ upstreams = Table(
     Column("options", LargeBinary, nullable=False),  # encrypted, because secrets are among them
     Column("is_open", Boolean, nullable=False),
     Column("added_at", Moment, nullable=False),
+    Column("added_options", JSONB, nullable=False, server_default="{}"),  # see `base.added`
 )
 
 upstream_links = Table(
