@@ -6,7 +6,7 @@ from __future__ import annotations
 import base64
 import json
 import secrets
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -16,6 +16,14 @@ from services.identity.upstreams.base import Person
 PURPOSE = "upstream-answers"
 LIFETIME = timedelta(minutes=2)
 _MINUTE = timedelta(minutes=1)
+
+_RELEASED = (
+    *("subject", "name", "document", "has_shown_face", "phone", "email", "signed_in_at", "has_two_factors"),
+    *("groups", "session", "renewal"),
+)
+"""The fields of `Person` that release 0.4 knows. Its replicas read new answers during an upgrade and refuse any other
+key. So newer fields travel as JSON inside `session`, which they never read."""
+_WRAPPED = "json:"
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,12 +61,19 @@ def open_answer(seal: Seal, sealed: str, now: datetime) -> Answer | None:
 
 
 def pack(answer: Answer) -> bytes:
-    return json.dumps(asdict(answer), default=datetime.isoformat).encode()
+    payload = asdict(answer)
+    person = payload["person"]
+    newer = {name: person.pop(name) for name in list(person) if name not in _RELEASED}
+    person["session"] = _WRAPPED + json.dumps(newer | {"session": person["session"]})
+    return json.dumps(payload, default=datetime.isoformat).encode()
 
 
 def unpack(packed: bytes) -> Answer:
     said: dict[str, Any] = json.loads(packed)
     person = said.pop("person")
+    if (person["session"] or "").startswith(_WRAPPED):
+        wrapped = json.loads(person["session"].removeprefix(_WRAPPED))
+        person |= {each.name: wrapped[each.name] for each in fields(Person) if each.name in wrapped}
     document = person["document"]
     person |= {
         "document": tuple(document) if document else None,

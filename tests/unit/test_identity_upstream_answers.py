@@ -1,0 +1,45 @@
+"""During an upgrade, replicas of both releases read each other's answers of external logins."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import fields
+from datetime import UTC, datetime
+
+from services.identity.upstreams.answers import Answer, pack, unpack
+from services.identity.upstreams.base import Person
+
+NOW = datetime(2027, 1, 4, tzinfo=UTC)
+RELEASED = {
+    "upstream": "city",
+    "person": {
+        "subject": "p-1",
+        "name": "王小明",
+        "document": None,
+        "has_shown_face": False,
+        "phone": None,
+        "email": None,
+        "signed_in_at": None,
+        "has_two_factors": False,
+        "groups": ["2"],
+        "session": "id-token",
+        "renewal": None,
+    },
+    "answered_at": NOW.isoformat(),
+    "begun_at": None,
+    "id": "1",
+}
+"""An answer as release 0.4 writes it."""
+
+
+def test_an_answer_of_the_previous_release_is_read() -> None:
+    person = Person("p-1", "王小明", groups=("2",), session="id-token")
+    assert unpack(json.dumps(RELEASED).encode()) == Answer("city", person, NOW, id="1")
+
+
+def test_an_answer_keeps_all_fields_and_has_no_key_that_the_previous_release_refuses() -> None:
+    flags = {each.name: not each.default for each in fields(Person) if isinstance(each.default, bool)}
+    answer = Answer("city", Person("p-1", session="id-token", **flags), NOW)
+    packed = json.loads(pack(answer))
+    assert (packed.keys(), packed["person"].keys()) == (RELEASED.keys(), RELEASED["person"].keys())
+    assert unpack(pack(answer)) == answer
