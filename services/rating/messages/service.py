@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.bus import on_event
 from chassis.database import Session
 from chassis.rpc import rpc
 from chassis.schedule import Due
 from chassis.timer import on_due
+from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.matters import commands as matters
 from services.rating.matters.domain import MESSAGE, OVERDUE
@@ -43,6 +45,10 @@ class MessageEntrypoints(RatingBase):
         with self.transaction() as tx:
             shown = acting.act_on_message(tx, message_id, action, note, details)
         return naming.with_names(self.transaction, shown)
+
+    @on_event("accounts.joined", at_once=True)
+    def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
+        writing.join_writer(session, envelope)
 
     @on_due(matters.limit_of(MESSAGE))
     def on_message_limit(self, session: Session, due: Due) -> None:

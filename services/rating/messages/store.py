@@ -31,6 +31,7 @@ _SAVE = text(
 _GET = text(f"SELECT {_LISTED} FROM messages WHERE id = :id")  # noqa: S608
 _GET_ALL = text(f"SELECT {_LISTED} FROM messages WHERE id = ANY (:ids)")  # noqa: S608
 _STANDING = text("SELECT id, status, department FROM matters WHERE kind = 'message' AND id = ANY (:ids)")
+_CHANGE_WRITER = text("UPDATE matters SET asker = :account WHERE asker = :former AND kind = 'message'")
 _MERGED = text("SELECT id FROM messages WHERE merged_into = :id ORDER BY id")
 _MERGED_LIMITS = text("SELECT own_due_on FROM messages WHERE merged_into = :id AND own_due_on IS NOT NULL")
 _WITH_BEGINNING = text(
@@ -137,6 +138,10 @@ def list_entries_of(session: Session, ids: Sequence[str]) -> list[Any]:
     """List the entries in the histories of several messages. The column `matter` says to which message an entry
     belongs."""
     return list(session.execute(_ENTRIES_OF, {"ids": list(ids)})) if ids else []
+
+
+def change_writer(session: Session, former: str, account: str) -> None:
+    session.execute(_CHANGE_WRITER, {"former": former, "account": account})
 
 
 def list_answers(session: Session, asker: str, ids: Sequence[str]) -> list[Any]:

@@ -11,9 +11,11 @@ from datetime import timedelta
 from typing import Any, Final
 
 from chassis import limits
+from chassis.database import Session
 from chassis.limits import Bucket, Rule
+from contracts.envelope import Envelope
 from contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
-from contracts.events import MessageReceived
+from contracts.events import AccountsJoined, MessageReceived
 from services.rating.matters import commands as matters
 from services.rating.matters import store as matter_store
 from services.rating.matters.domain import MESSAGE, Matter, require_text
@@ -135,3 +137,11 @@ def _digest(written: Written, case: Mapping[str, Any] | None, department: object
     department for the second one."""
     asked = [asdict(written), case["number"] if case else None, department or None, *sent]
     return hashlib.sha256(json.dumps(asked, sort_keys=True).encode()).hexdigest()
+
+
+def join_writer(session: Session, envelope: Envelope) -> None:
+    """Give the messages of a former account to the account that the same person has now, so that they get the
+    answers."""
+    joined = envelope.data
+    assert isinstance(joined, AccountsJoined)  # noqa: S101 - on_event selects by type
+    store.change_writer(session, joined.former, joined.account)
