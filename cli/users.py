@@ -12,6 +12,7 @@ import click
 
 from cli import known
 from cli.identity import identity_call, user_name_of
+from cli.joining import join
 from cli.platform import identity_database, operator_settings
 from cli.recoveries import recover
 from contracts.actors import STAFF_ROLES
@@ -32,6 +33,7 @@ def user() -> None:
 
 
 user.add_command(recover)
+user.add_command(join)
 
 
 @user.command()

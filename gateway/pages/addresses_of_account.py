@@ -10,7 +10,7 @@ from fastapi import APIRouter, HTTPException
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, TooManyAttempts
-from gateway.pages.page import Page, ThisPage, text_in
+from gateway.pages.page import FreshSignInNeeded, Page, ThisPage, text_in
 from gateway.pages.security import HERE, Owner
 from gateway.pages.sign_in import Next, onward, with_next
 from gateway.pages.targets import local_path
@@ -26,8 +26,10 @@ MAX_ADDRESS, MAX_CODE, MAX_CHALLENGE = 300, 100, 200
 @router.get("/{way}")
 async def show_address(page: ThisPage, way: str, next: Next = None) -> Response:  # noqa: A002
     _require_known(way)
-    # if this call needs a fresh sign-in, the person is asked for it now, and not after typing
-    await Owner(page, _here(way, next)).call(identity.get_security)
+    security = await Owner(page, _here(way, next)).call(identity.get_security)
+    if not security.get("may_change_address", True):
+        # ask now, and not after typing
+        raise FreshSignInNeeded(_here(way, next))
     return _address_page(page, way, next)
 
 

@@ -70,13 +70,13 @@ def _refused(page: Page, error: Exception) -> Response:
 
 @router.get("/account/security/not-me/{notice:code}")
 async def show_own(page: ThisPage, notice: str) -> Response:
-    shown = await Owner(page).call(identity.get_own_security_notice, notice)
+    shown = await Owner(page, page.request.url.path).call(identity.get_own_security_notice, notice)
     return page.render("not_me.html", notice=shown, action=f"/account/security/not-me/{notice}", code="")
 
 
 @router.post("/account/security/not-me/{notice:code}")
 async def refuse_own(page: ThisPage, notice: str) -> Response:
-    refused = await Owner(page).call(identity.refuse_own_change, notice)
+    refused = await Owner(page, page.request.url.path).call(identity.refuse_own_change, notice)
     page.request.app.state.web_sessions.forget(page.signed_in.secret)
     if not refused["stops_only"]:
         # the person is now signed out in this browser, too

@@ -13,7 +13,14 @@ from urllib.parse import quote
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from contracts.errors import InvalidInput, ServiceUnavailable, SignInRefused, SignInTooOld, TooManyAttempts
+from contracts.errors import (
+    InvalidInput,
+    ServiceUnavailable,
+    SessionEnded,
+    SignInRefused,
+    SignInTooOld,
+    TooManyAttempts,
+)
 from contracts.identity_documents import PASSPORT
 from gateway import own_data
 from gateway.pages import matters
@@ -23,7 +30,7 @@ from gateway.pages.targets import MAX_ADDRESS, local_path
 from gateway.places import place_of
 from gateway.problems import sentence
 from gateway.services import cases, identity
-from gateway.sessions import SESSION, UPSTREAM_SESSION, leave
+from gateway.sessions import SESSION, leave
 
 router = APIRouter(prefix="/account")
 
@@ -145,7 +152,7 @@ async def _closing(page: Page, fault: str = "") -> Response:
         own = await page.call_as_oneself(cases.list_by_state)
     except ServiceUnavailable:
         # people can close their account even if a service is away
-        return _closing_page(page, fault, None)
+        return await _closing_page(page, fault, None)
     waiting = matters.with_addresses(own["waiting"], "")
     numbers = {each.get("number") for each in waiting}
     under_way = [
@@ -153,17 +160,27 @@ async def _closing(page: Page, fault: str = "") -> Response:
         for each in own["under_way"]["items"]
         if each["number"] not in numbers
     ]
-    return _closing_page(page, fault, waiting + under_way)
+    return await _closing_page(page, fault, waiting + under_way)
 
 
-def _closing_page(page: Page, fault: str, open_matters: list[dict[str, Any]] | None) -> Response:
+async def _closing_page(page: Page, fault: str, open_matters: list[dict[str, Any]] | None) -> Response:
     return page.render(
         "close_account.html",
         status=422 if fault else 200,
         fault=fault,
         open_matters=open_matters,
-        may_have_none=page.cookies.read(page.request, UPSTREAM_SESSION) is not None,
+        is_staff=bool(page.signed_in.actor.roles),
+        has_password=await _has_password(page),
     )
+
+
+async def _has_password(page: Page) -> bool | None:
+    """Return whether the account has a password. Return None if that is unknown, because the browser's session at
+    `identity` has ended."""
+    with suppress(SessionEnded):
+        security = await page.call_as_oneself(identity.get_security, page.cookies.read(page.request, SESSION) or "")
+        return bool(security.get("has_password", True))
+    return None
 
 
 @router.post("/close")
@@ -173,12 +190,12 @@ async def close_account(page: ThisPage) -> Response:
         return await _closing(page, page.say("close.not-sure"))
     password = str(posted.get("password", ""))[:_MAX_PASSWORD]
     # who signs in with an external login may have no password, and has just signed in instead
-    session = page.cookies.read(page.request, SESSION)
+    session = page.cookies.read(page.request, SESSION) or ""
     try:
         await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))
     except SignInRefused:
         return await _closing(page, page.say("close.wrong-password"))
-    except SignInTooOld:
+    except (SignInTooOld, SessionEnded):
         raise FreshSignInNeeded("/account/close") from None
     # if `cases` is away, the drafts remain until they expire, but nobody can open them
     with suppress(ServiceUnavailable):

@@ -76,7 +76,11 @@ async def show_password(page: ThisPage) -> Response:
 async def _password_page(page: Page, faults: dict[str, str] | None = None, status: int = 200) -> Response:
     """Answer with the page for a new password. People who sign in with an external login may have no old password."""
     security = await Owner(page, f"{HERE}/password").call(identity.get_security)
-    return page.render("password.html", status, faults=faults or {}, has_password=security.get("has_password", True))
+    has_password = security.get("has_password", True)
+    if not has_password and not security.get("is_fresh", True):
+        # ask now, because a typed password does not survive the sign-in
+        raise FreshSignInNeeded(f"{HERE}/password")
+    return page.render("password.html", status, faults=faults or {}, has_password=has_password)
 
 
 @router.post("/password")
@@ -86,7 +90,7 @@ async def change_password(page: ThisPage) -> Response:
     old, new, again = (str(posted.get(name, "")) for name in ("old", "new", "again"))
     try:
         _require_possible(old, new, again)
-        await Owner(page).call(identity.change_password, old, new)
+        await Owner(page, f"{HERE}/password").call(identity.change_password, old, new)
     except InvalidInput as invalid:
         faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in invalid.faults}
         return await _password_page(page, faults, 422)
@@ -110,7 +114,7 @@ async def show_app(page: ThisPage) -> Response:
 
 
 async def _app_page(page: Page, fault: str | None = None) -> Response:
-    offer = await Owner(page).call(identity.begin_totp)
+    offer = await Owner(page, f"{HERE}/app").call(identity.begin_totp)
     status = 422 if fault else 200
     return page.render(
         "set_up_app.html", status, offer=offer, action=f"{HERE}/app", fault=fault, at=None, is_required=False

@@ -11,6 +11,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import SignInRefused
 from gateway.content_policy import policy_for_redirect
 from gateway.oauth import leave_for_client
+from gateway.pages.confirming import ADD_PHONE, is_own_change, page_behind, usable_upstreams
 from gateway.pages.entrances import HALL, WEB_ENTRANCE, begin, finish
 from gateway.pages.page import Page, ThisPage
 from gateway.pages.passkeys import has_host_name
@@ -55,24 +56,26 @@ def with_next(path: str, address: str | None) -> str:
 
 
 @router.get("/login")
-async def show_login(page: ThisPage, next: Next = None, told: Told = None, by: Told = None) -> Response:  # noqa: A002 the address's own word
-    return await _go_on(page, local_path(next)) or await show_sign_in(page, next, told=(told, by))
+async def show_login(
+    page: ThisPage,
+    next: Next = None,  # noqa: A002
+    told: Told = None,
+    by: Told = None,
+    other: bool = False,
+) -> Response:
+    """Show the sign-in page. With `other`, the person wants to sign in to another account than the present one.
 
-
-async def _go_on(page: Page, target: str) -> Response | None:
-    """Answer the request of an OAuth client at once if the visitor is already signed in, so that they need not sign in
+    Answer the request of an OAuth client at once if the visitor is already signed in, so that they need not sign in
     again. They may have signed in in another tab, or have pressed the browser's back button.
-
-    Return `None` if the person has to sign in, or if there is no such request.
     """
-    session = page.cookies.read(page.request, SESSION)
-    if not session or not target.startswith(AUTHORIZATION):
-        return None
-    address = page.request.app.state.settings.base_url + target
-    outcome = await page.rpc.call(identity.answer_authorization, address, session, None)
-    if outcome["page"] in ("consent", "step_up"):
+    target, session = local_path(next), page.cookies.read(page.request, SESSION)
+    outcome = await _ask_about(page, target, session)
+    if session and outcome["page"] in ("consent", "step_up"):
         return RedirectResponse(target, 303)
-    return leave_for_client(page, outcome)
+    if session and (response := leave_for_client(page, outcome)) is not None:
+        return response
+    asked = outcome if outcome["page"] == "login" else {}
+    return _sign_in_page(page, target, asked | {"owner": None} if other else asked, told=(told, by))
 
 
 @router.post("/login")
@@ -103,39 +106,61 @@ def _require_possible(username: str, password: str) -> None:
         raise SignInRefused
 
 
-async def show_sign_in(
+async def show_sign_in(page: Page, address: str | None, username: str, *, fault: str, status: int = 401) -> Response:
+    """Show the sign-in page again, with an error."""
+    target = local_path(address)
+    is_own = is_own_change(page_behind(page, target))
+    asked = await client_request(page, target, page.cookies.read(page.request, SESSION) if is_own else None)
+    if asked.get("owner") and not asked["owner"]["has_password"]:
+        # the password was typed for another account
+        asked = asked | {"owner": None}
+    return _sign_in_page(page, target, asked, username, (status, fault))
+
+
+def _sign_in_page(
     page: Page,
-    address: str | None,
+    target: str,
+    asked: dict[str, Any],
     username: str = "",
-    *,
-    fault: str = "",
-    status: int = 401,
+    error: tuple[int, str] = (200, ""),
     told: tuple[str | None, str | None] = (None, None),
 ) -> Response:
-    target = local_path(address)
-    asked = await client_request(page, target)
     page.speak_one_of(asked.get("ui_locales"))
+    behind = page_behind(page, target)
+    owner = asked.get("owner") if is_own_change(behind) else None
+    sentence = _told(page, asked, *told)
+    if owner is not None:
+        add_phone = _add_phone(owner["add_phone_with"], "/" if behind.startswith(ADD_PHONE) else behind)
+    else:
+        add_phone = _add_phone(told[1] if sentence and told[0] == "not-fresh" else None, target)
     return page.render(
-        "login.html",
-        status=status if fault else 200,
+        "login.html" if owner is None or owner["has_password"] else "login_confirm.html",
+        status=error[0],
         headers={"Content-Security-Policy": policy_for_redirect(asked.get("redirect_uri"))},
         next=quote(target, safe=""),
         passkeys=has_host_name(page.request.app.state.settings.base_url),
         username=username or asked.get("login_hint", ""),
-        fault=fault,
-        upstreams=_upstreams(page, asked, target),
-        told=_told(page, asked, *told),
+        fault=error[1],
+        upstreams=[
+            {"name": page.say.pick(each["label"]), "address": _button(each["name"], asked, target)}
+            for each in usable_upstreams(asked.get("upstreams", []), owner, behind)
+        ],
+        told=sentence,
         has_codes=page.request.app.state.settings.has_sms and _takes_codes(target),
+        owner=owner,
+        add_phone=add_phone,
     )
 
 
-def _upstreams(page: Page, asked: dict[str, Any], target: str) -> list[dict[str, str]]:
-    """Return the upstreams with which people can sign in here, each with its `name` and the `address` of its button."""
-    fresh = "?fresh=true" if asked.get("needs_fresh") else ""
-    return [
-        {"name": page.say.pick(each["label"]), "address": with_next(f"/login/with/{each['name']}{fresh}", target)}
-        for each in asked.get("upstreams", ())
-    ]
+def _button(name: str, asked: dict[str, Any], target: str) -> str:
+    """Return the address of an upstream's button, which says how recent the sign-in there must be."""
+    limit = f"?max_age={asked['max_age']}" if "max_age" in asked else "?fresh=true" if asked.get("needs_fresh") else ""
+    return with_next(f"/login/with/{name}{limit}", target)
+
+
+def _add_phone(upstream: str | None, then: str) -> str | None:
+    """Return the address at which somebody signs in with this upstream and adds their first phone number."""
+    return with_next(f"/login/with/{upstream}", with_next(ADD_PHONE, then)) if upstream else None
 
 
 def _told(page: Page, asked: dict[str, Any], outcome: str | None, name: str | None) -> str:
@@ -157,14 +182,19 @@ def _takes_codes(target: str) -> bool:
     return "login" not in asked.get("prompt", []) and asked.get("client_id") != [HALL.client]
 
 
-async def client_request(page: Page, target: str) -> dict[str, Any]:
+async def client_request(page: Page, target: str, session: str | None = None) -> dict[str, Any]:
     """Return what `identity` says about the request of the OAuth client for which the person signs in. The request is
     checked again here, because anybody can make a link to this page. If it is invalid, return an empty dictionary."""
-    if not target.startswith(AUTHORIZATION):
-        return {}
-    base_url = page.request.app.state.settings.base_url
-    outcome: dict[str, Any] = await page.rpc.call(identity.answer_authorization, base_url + target, None, None)
+    outcome = await _ask_about(page, target, session)
     return outcome if outcome["page"] == "login" else {}
+
+
+async def _ask_about(page: Page, target: str, session: str | None) -> dict[str, Any]:
+    if not target.startswith(AUTHORIZATION):
+        return {"page": "login"}
+    address = page.request.app.state.settings.base_url + target
+    outcome: dict[str, Any] = await page.rpc.call(identity.answer_authorization, address, session, None)
+    return outcome
 
 
 @router.get("/login/start")

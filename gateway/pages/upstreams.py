@@ -17,15 +17,17 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused
 from gateway.content_policy import policy_with_script
 from gateway.heads import is_head, only_headers
+from gateway.pages.confirming import ADD_PHONE, CONNECT
 from gateway.pages.entrances import WEB_ENTRANCE, begin
 from gateway.pages.page import Page, ThisPage, text_in
 from gateway.pages.security import Owner
 from gateway.pages.sign_in import AUTHORIZATION, CLIENT, Next, onward, with_next
 from gateway.pages.signed_in import set_session
-from gateway.pages.signed_out import keep_upstream_session
+from gateway.pages.signed_out import HERE as SIGNED_OUT
+from gateway.pages.signed_out import THERE, keep_upstream_session
 from gateway.pages.targets import local_path
 from gateway.services import identity
-from gateway.sessions import DEVICE, PENDING, SESSION, for_target
+from gateway.sessions import DEVICE, PENDING, SESSION, UPSTREAM_SESSION, for_target
 
 router = APIRouter()
 
@@ -34,24 +36,44 @@ ARRIVAL, GONE = "onehall_arrival", "onehall_gone"
 there. Each `state` has a cookie of its own, so that several tabs can sign in at once."""
 
 GONE_SECONDS = 3_600
-ARRIVED, CONNECT = "/login/arrived", "/account/security/upstream"
+ARRIVED = "/login/arrived"
 _MOST_BROUGHT, _LONGEST_BROUGHT = 20, 4_000
 
 Name = Annotated[str, Path(pattern=r"^[a-z][a-z0-9-]{0,39}$")]
 Look = Annotated[str | None, Query(max_length=500)]
+MaxAge = Annotated[int | None, Query(ge=0, le=10**9)]
 
 
 @router.get("/login/with/{name}")
-async def leave(page: ThisPage, name: Name, next: Next = None, fresh: bool = False, look: Look = None) -> Response:  # noqa: A002
+async def leave(
+    page: ThisPage,
+    name: Name,
+    next: Next = None,  # noqa: A002
+    fresh: bool = False,
+    look: Look = None,
+    max_age: MaxAge = None,
+) -> Response:
     if is_head():
         return only_headers()
-    return await _leave(page, {"next": local_path(next), "fresh": fresh, "look": look}, name)
+    return await _leave(page, {"next": local_path(next), "fresh": fresh, "look": look, "max_age": max_age}, name)
+
+
+@router.get("/login/with/{name}/again")
+async def leave_as_another(page: ThisPage, name: Name, next: Next = None) -> Response:  # noqa: A002
+    """Ask the upstream for a new sign-in, because somebody else is signed in there. Not every upstream obeys, so the
+    person is asked again who they are."""
+    if is_head():
+        return only_headers()
+    begun = {"next": local_path(next), "fresh": False, "look": None, "is_asked": True, "is_another": True}
+    response = await _leave(page, begun, name)
+    page.cookies.delete(response, ARRIVAL)
+    return response
 
 
 async def _leave(page: Page, begun: dict[str, Any], name: str) -> Response:
     """Send the browser to the upstream. `begun` is the state of the sign-in, which a cookie keeps until the browser
     comes back."""
-    how = (page.say.language, begun["fresh"], begun["look"], "is_asked" in begun)
+    how = (page.say.language, begun["fresh"] or "is_another" in begun, begun["look"], "is_asked" in begun)
     agent = page.request.headers.get("user-agent", "")
     told = await page.request.app.state.upstreams.ask("leave", name, *how, agent=agent)
     if "script" in told:
@@ -135,13 +157,18 @@ async def _sign_in(page: Page, name: str, begun: dict[str, Any], told: dict[str,
     target, is_expected = begun["next"], "name" in begun and not begun.get("is_asked")
     request, device = onward(target), page.cookies.read(page.request, DEVICE)
     here = (request, page.cookies.read(page.request, SESSION), page.browser, device)
+    limit: dict[str, Any] = {"max_age": begun["max_age"]} if begun.get("max_age") is not None else {}
     try:
         session = await page.rpc.call(
-            identity.sign_in_by_upstream, told["answer"], CLIENT, target, is_expected, begun["fresh"], *here
+            identity.sign_in_by_upstream, told["answer"], CLIENT, target, is_expected, begun["fresh"], *here, **limit
         )
     except SignInRefused:
         return _back_to_sign_in(page, target, name, "code-refused")
+    if session.get("refused") == "too-old":
+        return await _leave(page, begun | {"fresh": True}, name)
     response = await _go_on(page, target, name, session)
+    if "arrival" in session and "is_another" in begun:
+        response.headers["location"] = with_next(f"{ARRIVED}?again=true", target)
     if not begun.get("is_in_app"):
         # whoever came from the upstream's app stays signed in there
         keep_upstream_session(page, response, name, told.get("session"))
@@ -170,7 +197,8 @@ async def _go_on(page: Page, target: str, name: str, session: dict[str, Any]) ->
 
 
 @router.get(ARRIVED)
-async def show_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
+async def show_arrived(page: ThisPage, next: Next = None, again: bool = False) -> Response:  # noqa: A002
+    """Show who has come back. `again` says that the person has answered "this is not me" before."""
     try:
         arrived = await page.rpc.call(identity.get_arrival, _arrival(page))
     except SessionEnded:
@@ -178,13 +206,30 @@ async def show_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa: 
     return page.render(
         "upstream_arrived.html",
         arrived=arrived,
+        match=arrived.get("match"),
+        again=again,
+        not_me=_not_me(page, arrived, is_again=again),
         upstream=page.say.pick(arrived["label"]),
         action=with_next(ARRIVED, arrived["next"]),
-        own_account=f"/login/start?fresh=true&next={quote(CONNECT, safe='')}",
+        own_account=_own_account(arrived),
         seen=_mark(page),
         register=with_next("/register", arrived["next"]),
         other=with_next("/login", arrived["next"]),
     )
+
+
+def _own_account(arrived: dict[str, Any]) -> str:
+    """Return the address at which the person signs in to the account that they have, and then connects the upstream."""
+    connect = f"{CONNECT}?login={arrived['upstream']}" if "upstream" in arrived else CONNECT
+    return f"/login/start?fresh=true&next={quote(connect, safe='')}"
+
+
+def _not_me(page: Page, arrived: dict[str, Any], *, is_again: bool) -> str:
+    """Return where "this is not me" leads: to a new sign-in at the upstream, or to its sign-out if it has not asked for
+    one. Inside the upstream's own app, only the person can sign out."""
+    if is_again:
+        return THERE if page.cookies.read(page.request, UPSTREAM_SESSION) else f"{SIGNED_OUT}?there=still"
+    return with_next(f"/login/with/{arrived['upstream']}/again" if "upstream" in arrived else "/login", arrived["next"])
 
 
 @router.post(ARRIVED)
@@ -192,9 +237,10 @@ async def accept_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa
     if not await _has_seen(page):
         return RedirectResponse(with_next(ARRIVED, next), 303)
     previous, device = page.cookies.read(page.request, SESSION), page.cookies.read(page.request, DEVICE)
+    choice: dict[str, Any] = {"wants_new": True} if text_in(await page.form(), "account") == "new" else {}
     try:
         session = await page.rpc.call(
-            identity.accept_arrival, _arrival(page), page.say.language, previous, page.browser, device
+            identity.accept_arrival, _arrival(page), page.say.language, previous, page.browser, device, **choice
         )
     except SessionEnded:
         # the person has pressed twice and is signed in, or took too long and must sign in
@@ -211,7 +257,7 @@ async def accept_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa
 
 @router.get("/login/phone")
 async def offer_phone(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
-    add = with_next("/account/security/address/sms", next)
+    add = with_next(ADD_PHONE, next)
     return page.render("upstream_phone.html", add=add, later=onward(next))
 
 
@@ -250,7 +296,7 @@ async def _connecting(page: Page, fault: str = "") -> Response:
         arrived=arrived,
         seen=_mark(page),
         account=visitor.name,
-        other=f"/login/start?fresh=true&next={quote(CONNECT, safe='')}",
+        other=_own_account(arrived),
         fault=fault,
     )
 

@@ -75,13 +75,6 @@ def get_password_hash(session: Session, username: str) -> tuple[str, str] | None
     return (row.subject, row.password_hash) if row else None
 
 
-def get_hash_of_citizen(session: Session, subject: str) -> str | None:
-    """Return the password hash of a citizen's account. Return None for staff, and for a closed or disabled account."""
-    account = tables.accounts.c
-    this = (account.subject == subject, func.cardinality(account.roles) == 0, *IS_OPEN)
-    return session.execute(select(account.password_hash).where(*this)).scalar()
-
-
 def get_hash(session: Session, subject: str) -> str | None:
     """Return the password hash of an account, or None if it has none."""
     account = tables.accounts.c

@@ -241,6 +241,7 @@ DEFAULTS: dict[str, Any] = {
     "identity.answer_protocol": answer_jwks,
     "identity.get_id_number": ID_NUMBER,
     "identity.get_known_facts": {},
+    "identity.get_security": {"has_password": True},
     "cases.list_drafts": {"items": [], "next": None},
     "cases.list_earlier_files": {},
     "cases.list_declined_offers": [],

@@ -48,7 +48,8 @@ class PendingSignIn:
 
     `request` is the hash of the client's authorization request, if a client has asked for the sign-in. `must_enrol`
     means that the account needs a second factor but has none, so the person must add one now. `proved_at` is when the
-    person has proved who they are, if this was before the sign-in (`BrowserSession`).
+    person has proved who they are, if this was before the sign-in (`BrowserSession`). `needs_phone` means that an
+    upstream could not give the fresh proof that is needed, so a code to the account's phone comes first.
     """
 
     secret_hash: str
@@ -60,10 +61,11 @@ class PendingSignIn:
     begun_at: datetime
     attempts: int
     proved_at: datetime | None = None
+    needs_phone: bool = False
 
     @property
     def needs_knowledge(self) -> bool:
-        return SMS in self.amr and KNOWLEDGE not in self.amr
+        return SMS in self.amr and KNOWLEDGE not in self.amr and UPSTREAM not in self.amr
 
     def is_live(self, now: datetime) -> bool:
         return now < self.begun_at + STEP_LIFETIME and self.attempts < STEP_ATTEMPTS

@@ -125,7 +125,8 @@ def remove_factor(tx: Transaction, secret: str, kind: str, which: str | None) ->
     if kind in (PASSKEY, upstream_links.KIND):
         ways_in.require_way_in(tx, account)
     note_change(tx, account.subject, f"{kind}-removed")
-    if not store.get_factors(tx.session, account.subject).is_empty:
+    # staff whose office vouches for two factors have none here, and may still remove a link
+    if kind == upstream_links.KIND or not store.get_factors(tx.session, account.subject).is_empty:
         return
     if needs_second_factor(account.roles, tx.configuration.environment):
         raise InvalidInput([Fault(pointer="/kind", rule="lastFactor", value=kind)])

@@ -7,7 +7,7 @@ from dataclasses import asdict, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import delete, exists, func, insert, select, update
+from sqlalchemy import delete, exists, func, insert, or_, select, update
 from sqlalchemy.dialects.postgresql import aggregate_order_by
 from sqlalchemy.dialects.postgresql import insert as upsert
 
@@ -21,6 +21,7 @@ from services.identity.factors.tables import (
     recovery_codes,
     totp_factors,
 )
+from services.identity.store import IS_OPEN
 from services.identity.tables import accounts
 from services.identity.upstreams.tables import upstream_links, upstreams
 
@@ -41,6 +42,15 @@ def get_factors(session: Session, subject: str) -> Factors:
         )
     ).one()
     return Factors(bool(row[0]), row[1], tuple(row[2] or ()), row[3])
+
+
+def is_open_to_codes(session: Session, subject: str, nobody: str) -> bool:
+    """Return whether this is the open account of a citizen who has a password or an external login. `nobody` is the
+    password hash of accounts that have no password."""
+    account = accounts.c
+    has_way_in = or_(account.password_hash != nobody, exists().where(upstream_links.c.subject == account.subject))
+    is_it = (account.subject == subject, func.cardinality(account.roles) == 0, *IS_OPEN, has_way_in)
+    return session.execute(select(account.subject).where(*is_it)).first() is not None
 
 
 def count_only_way_in(session: Session, upstream: str, nobody: str) -> int:
@@ -82,11 +92,10 @@ def count_attempt(session: Session, secret_hash: str) -> None:
     session.execute(update(pending).where(pending.c.secret_hash == secret_hash).values(attempts=pending.c.attempts + 1))
 
 
-def set_amr(session: Session, secret_hash: str, amr: tuple[str, ...]) -> None:
-    """Save what the person has proved, and count their attempts from 0 again. Otherwise, somebody who was right at the
-    last attempt would have none left for the next question."""
-    pending = pending_sign_ins
-    session.execute(update(pending).where(pending.c.secret_hash == secret_hash).values(amr=amr, attempts=0))
+def save_progress(session: Session, pending: PendingSignIn) -> None:
+    """Save a sign-in that goes on to its next step, for which no code was sent yet."""
+    this = pending_sign_ins.c.secret_hash == pending.secret_hash
+    session.execute(update(pending_sign_ins).where(this).values(asdict(pending) | {"code_challenge": None}))
 
 
 def remove_pending(session: Session, secret_hash: str) -> None:

@@ -67,6 +67,7 @@ pending_sign_ins = Table(
     Column("attempts", Integer, nullable=False),
     Column("code_challenge", Text),  # the challenge of the one-time code that was sent for this sign-in
     Column("proved_at", Moment),
+    Column("needs_phone", Boolean, nullable=False, server_default="false"),
 )
 
 # each row is a registration or a sign-in with a passkey that a browser has begun. Its challenge works only once, and

@@ -112,6 +112,16 @@ def find(session: Session, vault: Vault, kind: str, value: str) -> str | None:
     return session.execute(select(row.subject).where(*held)).scalar()
 
 
+def list_claims(session: Session, vault: Vault, identifier: tuple[str, str], limit: int) -> list[str]:
+    """Return accounts that have entered this identifier without confirming it."""
+    entered = (
+        _ROW.kind == identifier[0],
+        _ROW.blind_index.in_(vault.indexes(*identifier)),
+        _ROW.confirmed_at.is_(None),
+    )
+    return list(session.execute(select(_ROW.subject).where(*entered).order_by(_ROW.subject).limit(limit)).scalars())
+
+
 def find_holders(session: Session, vault: Vault, values: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
     """Return the accounts that have confirmed these identifiers, by (kind, value). This is `find` for many values in
     one statement. Values that no account has confirmed are left out."""
@@ -140,6 +150,13 @@ def open_documents(session: Session, vault: Vault, subject: str) -> list[str]:
     """Return the numbers of the person's identity documents, also those that are not confirmed."""
     rows = session.execute(select(*_OPENED).where(identifiers.c.subject == subject, identifiers.c.kind.in_(DOCUMENTS)))
     return [value for found in rows if (value := open_row(vault, found))]
+
+
+def list_confirmed_documents(session: Session, vault: Vault, subject: str) -> list[tuple[str, str]]:
+    """Return the kind and the number of each identity document that the person has confirmed."""
+    confirmed = _LIST.where(_ROW.kind.in_(DOCUMENTS), _ROW.confirmed_at.is_not(None))
+    rows = session.execute(confirmed, {"of": subject})
+    return [(found.kind, value) for found in rows if (value := open_row(vault, found))]
 
 
 def get_confirmed(session: Session, vault: Vault, subject: str, kind: str) -> str | None:

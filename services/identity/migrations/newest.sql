@@ -479,7 +479,8 @@ CREATE TABLE pending_sign_ins (
     begun_at timestamp with time zone NOT NULL,
     attempts integer NOT NULL,
     code_challenge text,
-    proved_at timestamp with time zone
+    proved_at timestamp with time zone,
+    needs_phone boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE postal_addresses (
@@ -723,7 +724,8 @@ CREATE TABLE upstream_links (
     their_subject text NOT NULL,
     subject text NOT NULL,
     linked_at timestamp with time zone NOT NULL,
-    used_at timestamp with time zone NOT NULL
+    used_at timestamp with time zone NOT NULL,
+    tells_time boolean
 );
 
 CREATE TABLE upstreams (
@@ -766,7 +768,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0049');
+INSERT INTO alembic_version VALUES ('0050');
 
 INSERT INTO history VALUES (0);
 

@@ -13,6 +13,7 @@ from authlib.oauth2.rfc6749 import AccessDeniedError, InvalidRequestError
 from authlib.oidc.core.errors import ConsentRequiredError, LoginRequiredError
 
 from services.identity.assurance import IN_PERSON
+from services.identity.factors.ways_in import get_fresh_ways
 from services.identity.oauth import authorization_request, pushed_requests, response_modes
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.authorization_request import AuthorizationRequest
@@ -75,9 +76,12 @@ def _require_pushed(asked: AuthorizationRequest, brought: ProviderRequest) -> No
 
 def _answer(provider: Provider, asked: AuthorizationRequest, secret_hash: str, decision: str | None) -> Page:
     try:
-        signed_in = _fresh_session(provider, asked, secret_hash, decides=decision is not None)
-        if signed_in is None:
-            return {"page": "login"} | asked.page | buttons.offered(provider.session, needs_fresh=asked.limits_login)
+        # lock the row of the session, so that two requests at the same time cannot both use one sign-in, and so that
+        # whoever ends the session also ends what its person allows a client now
+        lock = asked.limits_login or decision is not None
+        signed_in = sessions.use_browser_session(provider.session, secret_hash, provider.now, lock=lock)
+        if signed_in is None or not _is_accepted(provider, asked, signed_in):
+            return _login_page(provider, asked, signed_in)
         if decision != "deny" and (step := _step_up(asked, signed_in, decision)) is not None:
             return asked.page | {"page": "step_up", "level": step, "is_required": asked.request.claims.must_reach}
         if decision != "deny" and not _is_agreed(provider, asked, signed_in, decision):
@@ -93,33 +97,41 @@ def _answer(provider: Provider, asked: AuthorizationRequest, secret_hash: str, d
     return _return(provider, asked.request, asked.grant.redirect_uri, [("code", code)])
 
 
-def _fresh_session(
-    provider: Provider, asked: AuthorizationRequest, secret_hash: str, *, decides: bool
-) -> BrowserSession | None:
-    """Return the person's browser session if the client accepts it. Return None if the person must sign in. If the
-    client does not allow that (`prompt=none`), raise `LoginRequiredError`."""
-    # lock the row of the session, so that two requests at the same time cannot both use one sign-in, and so that
-    # whoever ends the session also ends what its person allows a client now
-    lock = asked.limits_login or decides
-    signed_in = sessions.use_browser_session(provider.session, secret_hash, provider.now, lock=lock)
-    is_fresh = signed_in is not None and is_login_fresh(asked.required, signed_in, asked.request_id, provider.now)
-    if signed_in is not None and is_fresh and _is_wanted(provider, asked, signed_in):
-        return signed_in
-    if asked.required.is_silent:
+def _is_accepted(provider: Provider, asked: AuthorizationRequest, signed_in: BrowserSession) -> bool:
+    """Return whether the client accepts the person's browser session."""
+    if _is_wanted(provider, asked, signed_in):
+        return is_login_fresh(asked.required, signed_in, asked.request_id, provider.now)
+    if signed_in.signed_in_for == asked.request_id:
+        # we have already asked for a sign-in, but another person signed in again
         raise LoginRequiredError
-    return None
+    return False
 
 
 def _is_wanted(provider: Provider, asked: AuthorizationRequest, signed_in: BrowserSession) -> bool:
     """Return whether the person who is signed in is the one whom the client has named. If it has named nobody, return
     True."""
-    claims = asked.request.claims
-    if claims.subject not in (None, provider.issuer.subjects.seen_by(asked.client, signed_in.account.subject)):
-        if signed_in.signed_in_for == asked.request_id:
-            # we have already asked for a sign-in, but another person signed in again
-            raise LoginRequiredError
-        return False
-    return True
+    seen = provider.issuer.subjects.seen_by(asked.client, signed_in.account.subject)
+    return asked.request.claims.subject in (None, seen)
+
+
+def _login_page(provider: Provider, asked: AuthorizationRequest, signed_in: BrowserSession | None) -> Page:
+    """Return the sign-in page. If the client does not allow one (`prompt=none`), raise `LoginRequiredError`.
+
+    If somebody is signed in and must do so again, `owner` says which ways can succeed for their account.
+    """
+    required = asked.required
+    if required.is_silent:
+        raise LoginRequiredError
+    # an upstream would send the same wrong person again
+    needs_fresh = required.demands_login or (signed_in is not None and not _is_wanted(provider, asked, signed_in))
+    page = (
+        {"page": "login"}
+        | asked.page
+        | buttons.offered(provider.session, needs_fresh=needs_fresh, max_age=required.max_age)
+    )
+    if signed_in is not None and required.demands_login and buttons.are_there(provider.session):
+        page["owner"] = get_fresh_ways(provider.tx, signed_in.account)
+    return page
 
 
 def _step_up(asked: AuthorizationRequest, signed_in: BrowserSession, decision: str | None) -> int | None:

@@ -9,7 +9,7 @@ from services.identity import store as identity_store
 from services.identity.codes.commands import begin_with_code, check_code
 from services.identity.codes.domain import ADDRESS_OF, WAY_OF, Proved, Recipient
 from services.identity.factors.owner import require_fresh_owner, require_fresh_session
-from services.identity.factors.ways_in import has_password
+from services.identity.factors.ways_in import may_add_first_address
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, require_spelled
 from services.identity.recovery import waiting
@@ -44,8 +44,7 @@ def _require_owner(tx: Transaction, secret: str) -> BrowserSession:
     lose the account, too. Not every upstream says when the person has proved who they are. So to add the first address,
     it is enough that they have just signed in here.
     """
-    known = store.open_particulars(tx.session, tx.keys.vault, tx.actor.subject)
-    is_first = not (known.phone or known.email or has_password(tx, tx.actor.subject))
+    is_first = may_add_first_address(tx, tx.actor.subject)
     return (require_fresh_session if is_first else require_fresh_owner)(tx, secret)
 
 

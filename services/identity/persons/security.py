@@ -6,6 +6,9 @@ from typing import Any
 
 from services.identity.codes.domain import ADDRESS_OF
 from services.identity.factors import passkeys, store, upstream_links
+from services.identity.factors.domain import needs_second_factor
+from services.identity.factors.owner import is_fresh_owner, is_fresh_session
+from services.identity.factors.ways_in import may_add_first_address
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import mask
 from services.identity.recovery import store as recovery_store
@@ -16,14 +19,24 @@ from services.identity.transaction import Transaction
 
 def get_security(tx: Transaction, secret: str) -> dict[str, Any]:
     """Return the second factors of the account that is signed in with this session, the addresses that could be used as
-    one, the external logins that are linked with it, and a recovery that is under way. Raise `SessionEnded`."""
-    subject, session = require_owner(tx, secret).account.subject, tx.session
+    one, the external logins that are linked with it, and a recovery that is under way. Raise `SessionEnded`.
+
+    `is_fresh` and `may_change_address` say whether the person can change these without signing in again.
+    `needs_second_factor` says that they must keep one.
+    """
+    signed_in = require_owner(tx, secret)
+    subject, session = signed_in.account.subject, tx.session
     factors = store.get_factors(session, subject)
     totp = store.get_totp(session, subject)
     particulars = dict(persons.open_particulars(session, tx.keys.vault, subject).items())
     codes = {row.kind: row for row in store.list_code_factors(session, subject)}
     waiting = recovery_store.list_of(session, subject)
+    is_fresh = is_fresh_owner(signed_in, factors, tx.now)
+    is_recent = is_fresh_session(signed_in, factors, tx.now)
     return {
+        "is_fresh": is_fresh,
+        "may_change_address": is_fresh or (is_recent and may_add_first_address(tx, subject)),
+        "needs_second_factor": needs_second_factor(signed_in.account.roles, tx.configuration.environment),
         "recovery": _recovery(min(waiting, key=lambda each: each.ready_at)) if waiting else None,
         "has_second_factor": not factors.is_empty,
         "totp": _times(totp) if totp else None,

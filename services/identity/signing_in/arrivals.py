@@ -13,6 +13,7 @@ from services.identity import store as identity_store
 from services.identity.identifiers.domain import mask
 from services.identity.presence.domain import mask_name
 from services.identity.sealing import hash_secret, new_secret
+from services.identity.signing_in import existing_accounts
 from services.identity.transaction import Transaction
 from services.identity.upstreams import answers, store
 from services.identity.upstreams.answers import Answer
@@ -27,25 +28,30 @@ meanwhile."""
 @dataclass(frozen=True, slots=True)
 class Arrival:
     """Somebody who came back from an upstream, and `why` they see a page first. `next` is the page to which they go
-    then, and `request` the client's request because of which they sign in."""
+    then, and `request` the client's request because of which they sign in. `needs_proof` says that this request
+    needs a fresher sign-in than the upstream has given."""
 
     answer: Answer
     why: Why
     channel: str
     next: str
     request: str | None
+    needs_proof: bool = False
 
 
 def ask(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
     """Keep the arrival until the person has answered. Return the secret by which their browser finds it."""
     secret = new_secret()
-    said = {
+    said: dict[str, Any] = {
         "answer": answers.pack(arrival.answer).decode(),
         "why": arrival.why,
         "channel": arrival.channel,
         "next": arrival.next,
         "request": arrival.request,
     }
+    if arrival.needs_proof:
+        # release 0.4 refuses unknown keys, and has no such arrivals
+        said["needs_proof"] = True
     kept = hash_secret(secret)
     sealed = tx.keys.seal(ARRIVALS).close(json.dumps(said).encode(), kept.encode())
     store.add_arrival(tx.session, kept, arrival.answer.upstream, sealed, tx.now + LIFETIME)
@@ -67,8 +73,9 @@ def _open(tx: Transaction, secret: str, sealed: bytes | None) -> Arrival:
 
 
 def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
-    """Return what the person's page shows: `why`, the `label` of the upstream, their `name` and `number`, both masked,
-    and the page `next`. Raise `SessionEnded`."""
+    """Return what the person's page shows: `why`, the `upstream` and its `label`, their `name` and `number`, both
+    masked, and the page `next`. `match` says why they may have an account already (`existing_accounts`). Raise
+    `SessionEnded`."""
     known = _open(tx, arrival, store.get_arrival(tx.session, hash_secret(arrival), tx.now))
     person, upstream = known.answer.person, store.get(tx.session, known.answer.upstream)
     document = document_of(person)
@@ -76,8 +83,14 @@ def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
     linked = store.find_account(tx.session, known.answer.upstream, person.subject) if known.why is Why.ASKED else None
     account = identity_store.get_account(tx.session, linked) if linked else None
     name = person.name or (account.name if account else "")
+    is_new = known.why in (Why.NEW, Why.COUNTER)
+    match = existing_accounts.find_match(tx, person, document) if is_new else None
+    may_be_staff = is_new and match is None and existing_accounts.may_be_staff(tx, known.answer)
     return {
-        "why": known.why,
+        # gateways of release 0.4 do not read `match`, and must offer the existing account
+        "why": Why.KNOWN if match else known.why,
+        "match": existing_accounts.STAFF if may_be_staff else match,
+        "upstream": known.answer.upstream,
         "label": upstream.label if upstream else {},
         "name": mask_name(name) if name else "",
         "number": mask(*document) if document else "",

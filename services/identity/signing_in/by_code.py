@@ -57,11 +57,10 @@ def begin(tx: Transaction, said: str, locale: str, device: str | None) -> str:
 
 
 def _may_use_codes(tx: Transaction, subject: str) -> bool:
-    password_hash = identity_store.get_hash_of_citizen(tx.session, subject)
     factors = store.get_factors(tx.session, subject)
     has_another = factors.is_empty or bool(kinds_after(factors, BY_MESSAGE))
-    # if the owner has answered "this was not me", the account can only be opened again by recovering it
-    is_open = password_hash not in (None, passwords.NOBODY)
+    # the answer "this was not me" removes the password and all external logins, so only a recovery opens the account
+    is_open = store.is_open_to_codes(tx.session, subject, passwords.NOBODY)
     return knowledge.can_be_asked(tx.session, tx.keys.vault, subject) and has_another and is_open
 
 

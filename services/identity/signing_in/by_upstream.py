@@ -8,25 +8,25 @@ from __future__ import annotations
 
 import logging
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from chassis import recently
 from contracts import security
 from contracts.errors import SignInRefused
-from contracts.identity_documents import is_renewable
 from services.identity import metrics, passwords
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account
 from services.identity.factors.domain import MULTI, UPSTREAM
 from services.identity.factors.upstream_links import link
+from services.identity.factors.ways_in import can_confirm_by_phone
 from services.identity.identifiers import store as persons
 from services.identity.mandates import store as mandates
 from services.identity.persons import joining
 from services.identity.recovery import store as recovery_store
 from services.identity.recovery import waiting
 from services.identity.security_notices.commands import note_change
-from services.identity.signing_in import second_step, upstream_accounts
+from services.identity.signing_in import existing_accounts, second_step, upstream_accounts
 from services.identity.signing_in.arrivals import Arrival, ask, document_of, take_arrival
 from services.identity.signing_in.browser import Browser
 from services.identity.staff.offices import take_post
@@ -34,12 +34,9 @@ from services.identity.text import is_name
 from services.identity.transaction import Transaction
 from services.identity.upstreams import answers, store
 from services.identity.upstreams.answers import Answer
-from services.identity.upstreams.domain import NOT_FOR, Refusal, Why
+from services.identity.upstreams.domain import AGE_MARGIN, NOT_FOR, UNKNOWN_AGE, Refusal, Why
 
 log = logging.getLogger(__name__)
-
-UNKNOWN_AGE = timedelta(days=1)
-"""If the upstream does not say when a person has proved who they are, we assume that it was this long ago."""
 
 TOLD_AGAIN_AFTER = timedelta(days=1)
 """How soon the owner gets another notice that an upstream names another ID number for them."""
@@ -56,47 +53,65 @@ class _Found:
 
 
 def sign_in(
-    tx: Transaction, sealed: str, browser: Browser, target: str, *, is_expected: bool, needs_fresh: bool
+    tx: Transaction,
+    sealed: str,
+    browser: Browser,
+    target: str,
+    *,
+    is_expected: bool,
+    needs_fresh: bool,
+    max_age: int | None = None,
 ) -> dict[str, Any]:
     """Sign in the person who came back from an upstream. Return the result of `second_step.begin`. If they must answer
     a question first, return `arrival`, a secret by which `get_arrival` finds it. If nobody can be signed in, return
     `refused`, which says why.
 
     `is_expected` says whether this browser has asked for the answer. `needs_fresh` demands that the person has just
-    proved at the upstream who they are. Raise `SignInRefused` for an answer that we have not encrypted, or that was
-    used before.
+    proved who they are, and `max_age` that they have within so many seconds. Both come from the browser, so they only
+    decide what the person is asked: the authorization endpoint checks the client's own demands.
+
+    Raise `SignInRefused` for an answer that we have not encrypted, or that was used before.
     """
     answer = answers.open_answer(tx.keys.seal(answers.PURPOSE), sealed, tx.now)
     used = recently.key_of("upstream-answer", answer.id) if answer else b""
     if answer is None or not recently.claim(tx.session, [used], 2 * answers.LIFETIME, tx.now):
         raise SignInRefused
-    if needs_fresh and not answer.is_fresh:
-        return {"refused": Refusal.NOT_FRESH}
+    is_too_old = max_age is not None and (tx.now - _proved_at(tx, answer) + AGE_MARGIN).total_seconds() > max_age
+    needs_proof = (needs_fresh or is_too_old) and not answer.is_fresh
+    if needs_proof and not needs_fresh and answer.person.signed_in_at is not None:
+        return {"refused": Refusal.TOO_OLD}
     found = _find(tx, answer)
     why = found.why or (None if is_expected or found.refusal else Why.ASKED)
     if why is not None:
-        return ask(tx, Arrival(answer, why, browser.channel, target, browser.request))
-    return _open(tx, answer, found, browser)
+        return ask(tx, Arrival(answer, why, browser.channel, target, browser.request, needs_proof))
+    return _open(tx, answer, found, browser, needs_proof=needs_proof)
 
 
-def go_on(tx: Transaction, secret: str, browser: Browser, locale: str) -> dict[str, Any]:
+def _proved_at(tx: Transaction, answer: Answer) -> datetime:
+    return min(answer.person.signed_in_at or tx.now - UNKNOWN_AGE, tx.now)
+
+
+def go_on(tx: Transaction, secret: str, browser: Browser, locale: str, *, wants_new: bool = False) -> dict[str, Any]:
     """Sign the person in, because they have pressed "continue" on the page that they saw first. If they have no
     account, make one. Return the same as `sign_in`, the page `next`, the name of the `upstream`, and whether a new
     account needs a phone number (`needs_phone`).
 
-    Raise `SessionEnded` if they took too long, or have pressed twice.
+    If an account has their phone number, email address or ID number, they get a new one only with `wants_new`. Raise
+    `SessionEnded` if they took too long, or have pressed twice.
     """
     arrival = take_arrival(tx, secret)
     answer, found = arrival.answer, _find(tx, arrival.answer)
     if found.why in (Why.KNOWN, Why.NAMELESS) or found.why not in (None, arrival.why):
         # the person has registered in another way meanwhile, or has removed the link, and must know what follows now
-        return ask(tx, replace(arrival, why=found.why))
+        return ask(tx, replace(arrival, why=found.why)) | {"next": arrival.next}
     is_new = found.why is not None
+    if is_new and not wants_new and existing_accounts.find_match(tx, answer.person, document_of(answer.person)):
+        return ask(tx, arrival) | {"next": arrival.next}
     if found.why is not None:
         found = _Found(upstream_accounts.register(tx, answer, found.why, locale))
     here = replace(browser, channel=arrival.channel, request=arrival.request)
     needs_phone = is_new and not upstream_accounts.has_address(tx, found.subject)
-    opened = _open(tx, answer, found, here)
+    opened = _open(tx, answer, found, here, needs_proof=arrival.needs_proof)
     return opened | {"next": arrival.next, "needs_phone": needs_phone, "upstream": answer.upstream}
 
 
@@ -109,7 +124,7 @@ def _find(tx: Transaction, answer: Answer) -> _Found:
     document = document_of(person)
     linked = _find_linked(tx, answer)
     if linked is not None:
-        is_same = document is None or _has_same_number(tx, linked, document)
+        is_same = document is None or existing_accounts.has_same_number(tx, linked, document)
         return _Found(linked, refusal=None if is_same else Refusal.OTHER_NUMBER)
     # this also keeps others from confirming the same document at this moment
     if document is None or persons.is_free(session, vault, "", *document):
@@ -124,11 +139,12 @@ def _find_linked(tx: Transaction, answer: Answer) -> str | None:
     and no new one may begin afterwards.
     """
     this = (tx.session, answer.upstream, answer.person.subject)
-    linked = store.find_account(*this)
-    if linked is not None:
+    locked, linked = None, store.find_account(*this)
+    # the link may also move meanwhile, because a clerk joins two accounts
+    while linked is not None and linked != locked:
         waiting.lock(tx.session, linked)
         identity_store.lock_account(tx.session, linked)
-        linked = store.find_account(*this)
+        locked, linked = linked, store.find_account(*this)
     return linked
 
 
@@ -148,22 +164,9 @@ def _find_holder(tx: Transaction, holder: str, *, has_shown_face: bool) -> _Foun
     return _Found(holder) if may_open else _Found(why=Why.COUNTER)
 
 
-def _has_same_number(tx: Transaction, subject: str, document: tuple[str, str]) -> bool:
-    """Return whether the document fits the account: it has no confirmed number of this kind, or one that may belong to
-    the same person."""
-    kind, number = document
-    known = persons.get_confirmed(tx.session, tx.keys.vault, subject, kind)
-    return known is None or is_renewable(kind, known, number)
-
-
-def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser) -> dict[str, Any]:
+def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser, *, needs_proof: bool) -> dict[str, Any]:
     if found.refusal is Refusal.OTHER_NUMBER:
-        log.error("%s names another ID number for a person than before, so nobody was signed in", answer.upstream)
-        metrics.upstream_sign_ins.labels(answer.upstream, Refusal.OTHER_NUMBER).inc()
-        # people try again. A notice each time would use up the text messages of the day, which codes need
-        told = recently.key_of("upstream-refused", found.subject)
-        if recently.claim(tx.session, [told], TOLD_AGAIN_AFTER, tx.now):
-            note_change(tx, found.subject, security.UPSTREAM_REFUSED)
+        _report_other_number(tx, answer, found.subject)
     if found.refusal is not None:
         return {"refused": found.refusal}
     account = identity_store.get_account(tx.session, found.subject)
@@ -171,23 +174,35 @@ def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser) -> d
         return {"refused": Refusal.LOCKED}
     if not set(account.roles).isdisjoint(NOT_FOR):
         return {"refused": Refusal.NEEDS_PASSWORD}
-    if not store.note_use(tx.session, answer.upstream, answer.person.subject, tx.now):
+    if needs_proof and not can_confirm_by_phone(tx, account.subject):
+        return {"refused": Refusal.NOT_FRESH}
+    if not upstream_accounts.note_use(tx, answer):
         # a clerk has opened the account. From now on it can be recovered like any other, and no clerk joins it with the
         # account of somebody else
         recovery_store.set_password(tx.session, account.subject, passwords.NOBODY)
         link(tx, account.subject, answer.upstream, answer.person.subject)
+        upstream_accounts.note_use(tx, answer)
+    upstream_accounts.update_assurance(tx, answer, account)
     document = document_of(answer.person)
     if document is not None and answer.person.has_shown_face:
         joining.follow(tx, document, account.subject)
-    return _begin(tx, answer, account, browser)
+    return _begin(tx, answer, account, browser, needs_phone=needs_proof)
 
 
-def _begin(tx: Transaction, answer: Answer, account: Account, browser: Browser) -> dict[str, Any]:
+def _report_other_number(tx: Transaction, answer: Answer, subject: str) -> None:
+    log.error("%s names another ID number for a person than before, so nobody was signed in", answer.upstream)
+    metrics.upstream_sign_ins.labels(answer.upstream, Refusal.OTHER_NUMBER).inc()
+    # people try again. A notice each time would use up the text messages of the day, which codes need
+    told = recently.key_of("upstream-refused", subject)
+    if recently.claim(tx.session, [told], TOLD_AGAIN_AFTER, tx.now):
+        note_change(tx, subject, security.UPSTREAM_REFUSED)
+
+
+def _begin(tx: Transaction, answer: Answer, account: Account, browser: Browser, *, needs_phone: bool) -> dict[str, Any]:
     person = answer.person
-    # the sign-in counts for a client's request only if the person has proved just now who they are
-    here = browser if answer.is_fresh else replace(browser, request=None)
+    # the sign-in counts for a client's request only if the person has proved just now who they are, or is about to
+    here = browser if answer.is_fresh or needs_phone else replace(browser, request=None)
     # the roles come first, because they decide whether a second factor is needed
     is_vouched_for = take_post(tx, answer.upstream, person, account.subject)
     amr = (UPSTREAM, MULTI) if person.has_two_factors or is_vouched_for else (UPSTREAM,)
-    proved_at = person.signed_in_at or tx.now - UNKNOWN_AGE
-    return second_step.begin(tx, account.subject, here, amr, min(proved_at, tx.now))
+    return second_step.begin(tx, account.subject, here, amr, _proved_at(tx, answer), needs_phone=needs_phone)

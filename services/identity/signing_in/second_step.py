@@ -9,18 +9,22 @@ from typing import Any
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused
 from services.identity import store as identity_store
+from services.identity.accounts.domain import Account
 from services.identity.codes.commands import begin_with_code, check_code, issue_code
 from services.identity.codes.domain import ADDRESS_OF
 from services.identity.codes.sending import recipient_of
 from services.identity.factors import guesses, knowledge, recovery_codes, store
 from services.identity.factors.domain import (
     ADDRESSED,
+    BY_MESSAGE,
     KNOWLEDGE,
     KNOWN,
     PASSWORD,
     RECOVERY,
+    SMS_CODE,
     STEP_LIFETIME,
     TOTP,
+    Factors,
     PendingSignIn,
     amr_after,
     is_two_factors,
@@ -43,24 +47,37 @@ def begin(
     browser: Browser,
     amr: tuple[str, ...] = (PASSWORD,),
     proved_at: datetime | None = None,
+    *,
+    needs_phone: bool = False,
 ) -> dict[str, Any]:
     """Continue a sign-in after the right password, or after an upstream has said who it is (`amr`). Open a session, or
     return `pending` if a second factor is needed first. `pending` is a secret by which the next step finds the
-    sign-in."""
+    sign-in. With `needs_phone`, the first step is a code to the account's phone, which makes the sign-in fresh."""
     factors = store.get_factors(tx.session, subject)
     account = identity_store.get_account(tx.session, subject)
     if account is None:
         raise SignInRefused
-    needs_two = needs_second_factor(account.roles, tx.configuration.environment) and not is_two_factors(amr)
-    must_enrol = factors.is_empty and needs_two
-    if factors.is_empty and not must_enrol:
+    must_enrol = not needs_phone and _must_enrol(tx, account, factors, amr)
+    if factors.is_empty and not must_enrol and not needs_phone:
         return open_session(tx, subject, browser, browser.request_id, amr, proved_at)
     secret, request = new_secret(), browser.request_id
     pending = PendingSignIn(
-        hash_secret(secret), subject, browser.channel, amr, request, must_enrol, tx.now, 0, proved_at
+        hash_secret(secret), subject, browser.channel, amr, request, must_enrol, tx.now, 0, proved_at, needs_phone
     )
     store.add_pending(tx.session, pending)
     return {"pending": secret, "must_enrol": must_enrol, "max_age": int(STEP_LIFETIME.total_seconds())}
+
+
+def _must_enrol(tx: Transaction, account: Account, factors: Factors, amr: tuple[str, ...]) -> bool:
+    needs_two = needs_second_factor(account.roles, tx.configuration.environment) and not is_two_factors(amr)
+    return factors.is_empty and needs_two
+
+
+def _next_kinds(pending: PendingSignIn, factors: Factors) -> tuple[str, ...]:
+    """Return the kinds of proofs of which the person must give one next."""
+    if pending.needs_phone:
+        return (SMS_CODE,)
+    return (KNOWN,) if pending.needs_knowledge else kinds_after(factors, pending.amr)
 
 
 def get_pending(tx: Transaction, secret: str) -> dict[str, Any]:
@@ -69,13 +86,13 @@ def get_pending(tx: Transaction, secret: str) -> dict[str, Any]:
     pending = require_pending(tx, secret)
     factors = store.get_factors(tx.session, pending.subject)
     particulars = dict(persons.open_particulars(tx.session, tx.keys.vault, pending.subject).items())
+    kinds = list(_next_kinds(pending, factors))
     sent_to = {
         kind: mask(ADDRESS_OF[kind], particulars[ADDRESS_OF[kind]])
-        for kind in factors.codes
+        for kind in ((SMS_CODE,) if pending.needs_phone else factors.codes)
         if ADDRESS_OF[kind] in particulars
     }
     is_sent = store.get_code_challenge(tx.session, pending.secret_hash) is not None
-    kinds = [KNOWN] if pending.needs_knowledge else list(kinds_after(factors, pending.amr))
     return {"kinds": kinds, "must_enrol": pending.must_enrol, "sent_to": sent_to, "is_sent": is_sent}
 
 
@@ -99,7 +116,7 @@ def send_code(tx: Transaction, secret: str, kind: str, locale: str | None = None
     """
     pending = require_pending(tx, secret, lock=True)
     factors = store.get_factors(tx.session, pending.subject)
-    if kind not in factors.codes or kind not in kinds_after(factors, pending.amr):
+    if kind not in ADDRESSED or kind not in _next_kinds(pending, factors):
         raise InvalidInput([{"pointer": "/kind", "rule": "enum", "value": kind}])
     recipient = recipient_of(tx, pending.subject, kind)
     recipient = replace(recipient, locale=locale or recipient.locale)
@@ -133,13 +150,38 @@ def answer(
 
 
 def _go_on(tx: Transaction, pending: PendingSignIn, browser: Browser, kind: str, secret: str) -> dict[str, Any]:
+    if pending.needs_phone:
+        return _after_phone(tx, pending, browser, secret)
     if kind != KNOWN:
         return complete(tx, pending, browser, kind)
     amr = (*pending.amr, KNOWLEDGE)
     if store.get_factors(tx.session, pending.subject).is_empty:
         store.remove_pending(tx.session, pending.secret_hash)
         return open_session(tx, pending.subject, browser, pending.request, amr, pending.proved_at)
-    store.set_amr(tx.session, pending.secret_hash, amr)
+    return _wait(tx, replace(pending, amr=amr), secret)
+
+
+def _after_phone(tx: Transaction, pending: PendingSignIn, browser: Browser, secret: str) -> dict[str, Any]:
+    """Continue a sign-in through an upstream after the right code from the phone. The code is a second factor only if
+    the owner has chosen it as one, and never replaces another: the upstream's app is often on the same phone."""
+    factors = store.get_factors(tx.session, pending.subject)
+    account = identity_store.get_account(tx.session, pending.subject)
+    if account is None:
+        raise SignInRefused
+    amr = (*pending.amr, *BY_MESSAGE)
+    must_enrol = _must_enrol(tx, account, factors, amr)
+    proved = replace(pending, amr=amr, must_enrol=must_enrol, proved_at=tx.now, needs_phone=False)
+    if must_enrol or set(factors.kinds) - {SMS_CODE, RECOVERY}:
+        return _wait(tx, proved, secret)
+    if not factors.is_empty:
+        return complete(tx, proved, browser, SMS_CODE)
+    store.remove_pending(tx.session, pending.secret_hash)
+    return open_session(tx, pending.subject, browser, pending.request, amr)
+
+
+def _wait(tx: Transaction, pending: PendingSignIn, secret: str) -> dict[str, Any]:
+    # whoever was right at the last attempt would otherwise have none left for the next step
+    store.save_progress(tx.session, replace(pending, attempts=0))
     return {"pending": secret, "max_age": int((pending.begun_at + STEP_LIFETIME - tx.now).total_seconds())}
 
 
@@ -147,7 +189,9 @@ def complete(
     tx: Transaction, pending: PendingSignIn, browser: Browser, kind: str, *, is_backed_up: bool = False
 ) -> dict[str, Any]:
     """End the sign-in and open the session, because the second factor was right. The session belongs to the channel in
-    which the sign-in began."""
+    which the sign-in began. Raise `SignInRefused` if the code to the phone is still missing."""
+    if pending.needs_phone:
+        raise SignInRefused
     store.remove_pending(tx.session, pending.secret_hash)
     amr = amr_after(pending.amr, kind, is_backed_up=is_backed_up)
     here = replace(browser, channel=pending.channel)
@@ -157,7 +201,9 @@ def complete(
 def _proved(tx: Transaction, pending: PendingSignIn, kind: str, given: str) -> str | None:
     """Return which kind of factor the answer proves, or None if it is wrong."""
     subject = pending.subject
-    if pending.needs_knowledge or kind == KNOWN:
+    if pending.needs_phone:
+        is_right = kind == SMS_CODE and _sent_by(tx, pending, given) == SMS_CODE
+    elif pending.needs_knowledge or kind == KNOWN:
         is_right = pending.needs_knowledge and kind == KNOWN and is_known(tx, subject, given)
     elif kind == RECOVERY:
         is_right = store.use_recovery_code(tx.session, subject, recovery_codes.hash_code(subject, given), tx.now)

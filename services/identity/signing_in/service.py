@@ -55,10 +55,13 @@ class SignInEntrypoints(ProviderBase):
         previous: str | None = None,
         browser: str | None = None,
         device: str | None = None,
+        max_age: int | None = None,
     ) -> dict[str, Any]:
         here = Browser(channel, request, previous, browser)
         with self._transaction() as tx:
-            opened = by_upstream.sign_in(tx, answer, here, target, is_expected=is_expected, needs_fresh=needs_fresh)
+            opened = by_upstream.sign_in(
+                tx, answer, here, target, is_expected=is_expected, needs_fresh=needs_fresh, max_age=max_age
+            )
             return remember_device(tx, opened, device)
 
     get_arrival = rpc_in_transaction(arrivals.get_arrival)
@@ -72,9 +75,10 @@ class SignInEntrypoints(ProviderBase):
         previous: str | None = None,
         browser: str | None = None,
         device: str | None = None,
+        wants_new: bool = False,
     ) -> dict[str, Any]:
         with self._transaction() as tx:
-            opened = by_upstream.go_on(tx, arrival, Browser("", None, previous, browser), locale)
+            opened = by_upstream.go_on(tx, arrival, Browser("", None, previous, browser), locale, wants_new=wants_new)
             return remember_device(tx, opened, device)
 
     begin_code_sign_in = rpc_in_transaction(by_code.begin)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from dataclasses import replace
 from typing import Any
 
 from chassis import outbox
@@ -13,15 +14,16 @@ from contracts.events import AccountRegistered
 from services.identity import passwords
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account, new_username, require_valid_account
-from services.identity.assurance import CHECKED
+from services.identity.assurance import CHECKED, IN_PERSON
 from services.identity.factors.owner import lock_fresh_owner
 from services.identity.factors.upstream_links import link
+from services.identity.factors.ways_in import has_password
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, normalize
 from services.identity.persons import joining
 from services.identity.recovery import waiting
 from services.identity.signing_in.arrivals import document_of, take_arrival
-from services.identity.text import is_same_name
+from services.identity.text import is_name, is_same_name
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store
 from services.identity.upstreams.answers import Answer
@@ -47,7 +49,7 @@ def register(tx: Transaction, answer: Answer, why: Why, locale: str) -> str:
     if document is not None:
         persons.save_document(session, vault, account.subject, document, confirmed_at=tx.now if is_free else None)
         if is_free:
-            persons.raise_level(session, account.subject, CHECKED, METHOD, None, tx.now)
+            persons.raise_level(session, account.subject, _level_of(tx, answer), METHOD, None, tx.now)
     _save_addresses(tx, account.subject, {PHONE: person.phone, EMAIL: person.email})
     store.add_link(session, answer.upstream, person.subject, account.subject, tx.now)
     outbox.add(session, AccountRegistered(account.subject), sequence=1, actor=SYSTEM)
@@ -61,6 +63,12 @@ def _save_addresses(tx: Transaction, subject: str, told: dict[str, str | None]) 
         value = normalize(kind, said) if said else None
         if value is not None and persons.is_free(tx.session, tx.keys.vault, subject, kind, value):
             persons.save(tx.session, tx.keys.vault, subject, Particulars(**{kind: value}), confirmed_at=tx.now)
+
+
+def note_use(tx: Transaction, answer: Answer) -> bool:
+    """Note that the person has used their link. Return False if they have none."""
+    tells_time = answer.person.signed_in_at is not None
+    return store.note_use(tx.session, answer.upstream, answer.person.subject, tx.now, tells_time=tells_time)
 
 
 def has_address(tx: Transaction, subject: str) -> bool:
@@ -93,8 +101,9 @@ def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
         raise InvalidInput([Fault(pointer="/account", rule="not", value="another")])
     if linked is None:
         link(tx, account.subject, answer.upstream, person.subject)
+        note_use(tx, answer)
     if document is not None:
-        _confirm(tx, account, document, person.name)
+        _confirm(tx, account, document, person.name, _level_of(tx, answer))
         if person.has_shown_face:
             joining.follow(tx, document, account.subject)
     return {"next": arrived.next}
@@ -116,9 +125,40 @@ def _is_theirs(tx: Transaction, account: Account, document: tuple[str, str], nam
     return is_same and (is_free or is_at_counter)
 
 
-def _confirm(tx: Transaction, account: Account, document: tuple[str, str], name: str) -> None:
+def update_assurance(tx: Transaction, answer: Answer, account: Account) -> None:
+    """Raise the level of a linked account if the upstream has checked more about the person since their last sign-in.
+    The caller has locked the account, and has checked that it has confirmed no other number."""
+    document, name = document_of(answer.person), typed.text(answer.person.name)
+    if document is None or account.assurance >= IN_PERSON or account.assurance >= (level := _level_of(tx, answer)):
+        return
+    session, vault = tx.session, tx.keys.vault
+    holder = persons.find(session, vault, *document)
+    if holder == account.subject and is_same_name(account.name, name):
+        persons.raise_level(session, account.subject, level, METHOD, None, tx.now)
+    elif holder is None and persons.is_free(session, vault, account.subject, *document):
+        if name != account.name and is_name(name) and _has_unchecked_name(tx, account, document):
+            identity_store.set_name(session, account.subject, name)
+            account = replace(account, name=name)
+        _confirm(tx, account, document, name, level)
+
+
+def _has_unchecked_name(tx: Transaction, account: Account, document: tuple[str, str]) -> bool:
+    """Return whether the account's name is only what the person called themselves at the upstream. An account with a
+    password or another number may be that of a relative, who must not get this person's identity."""
+    if account.assurance >= CHECKED or account.roles or has_password(tx, account.subject):
+        return False
+    return set(persons.open_particulars(tx.session, tx.keys.vault, account.subject).documents) <= {document}
+
+
+def _level_of(tx: Transaction, answer: Answer) -> int:
+    """Return the level of assurance that the upstream gives to somebody whose document it has checked."""
+    upstream = store.get(tx.session, answer.upstream) if answer.person.has_shown_face else None
+    return IN_PERSON if upstream is not None and upstream.added_options.get("face_gives_level_3") else CHECKED
+
+
+def _confirm(tx: Transaction, account: Account, document: tuple[str, str], name: str, level: int) -> None:
     """Save the document as confirmed if the account has the person's name. Then its level of assurance rises, too."""
     session, vault = tx.session, tx.keys.vault
     if is_same_name(account.name, name) and persons.is_free(session, vault, account.subject, *document):
         persons.save_document(session, vault, account.subject, document, confirmed_at=tx.now)
-        persons.raise_level(session, account.subject, CHECKED, METHOD, None, tx.now)
+        persons.raise_level(session, account.subject, level, METHOD, None, tx.now)

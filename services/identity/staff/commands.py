@@ -150,6 +150,11 @@ def require_member(tx: Transaction, username: str) -> Member:
     return member
 
 
+def note_left(tx: Transaction, subject: str) -> None:
+    """Give the work of a member of staff to others, because their account is about to be closed."""
+    _tell(tx, subject, Post(), has_left=True)
+
+
 def _tell(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:
     """Send an event that tells other services about a person's new post (roles, department and hall), because they
     assign work to staff. `has_left` means that the person's work must be given to others. For a disabled account, the

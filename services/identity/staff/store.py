@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any
@@ -50,6 +51,14 @@ def find_subject(session: Session, username: str) -> str | None:
     """Return the permanent id of the account with this user name, or None. Closed accounts are not found."""
     is_open = (_ACCOUNT.username == username, _ACCOUNT.closed_at.is_(None))
     return session.execute(select(_ACCOUNT.subject).where(*is_open)).scalar()
+
+
+def has_member_named(session: Session, name: str, *, without: Collection[str]) -> bool:
+    """Return whether a member of staff who has none of the roles `without` has this name."""
+    # write the first condition exactly as in the index, because otherwise PostgreSQL does not use the index
+    is_it = (_ACCOUNT.roles != text("'{}'"), _ACCOUNT.name == name, _ACCOUNT.disabled_at.is_(None))
+    found = select(_ACCOUNT.subject).where(*is_it, ~_ACCOUNT.roles.overlap(list(without)))
+    return session.execute(found.limit(1)).first() is not None
 
 
 def save_post(session: Session, subject: str, post: Post) -> None:

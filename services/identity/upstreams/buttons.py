@@ -4,10 +4,12 @@ more."""
 from __future__ import annotations
 
 import time
+from datetime import timedelta
 from typing import Any
 
 from chassis.database import Session
 from services.identity.upstreams import store
+from services.identity.upstreams.domain import AGE_MARGIN, UNKNOWN_AGE
 
 FRESH_SECONDS = 25.0
 """For how many seconds the upstreams are kept in memory. A timer of the service reads them more often. If the timer is
@@ -40,10 +42,17 @@ def are_there(session: Session) -> bool:
     return bool(_list(session))
 
 
-def offered(session: Session, *, needs_fresh: bool) -> dict[str, Any]:
+def offered(session: Session, *, needs_fresh: bool, max_age: timedelta | None = None) -> dict[str, Any]:
     """Return the open upstreams for the sign-in page, as `upstreams`. The result is empty if there are none.
 
     `needs_fresh` says that the person must prove who they are now, even if they are signed in at the upstream.
+    Otherwise `max_age` is how old that sign-in may be.
     """
     shown = [{"name": each["name"], "label": each["label"]} for each in _list(session) if each["is_open"]]
-    return {"upstreams": shown, "needs_fresh": needs_fresh} if shown else {}
+    if not shown:
+        return {}
+    if needs_fresh or max_age is None:
+        return {"upstreams": shown, "needs_fresh": needs_fresh}
+    # gateways of release 0.4 do not read `max_age`
+    is_short = max_age < UNKNOWN_AGE + AGE_MARGIN
+    return {"upstreams": shown, "needs_fresh": is_short, "max_age": int(max_age.total_seconds())}

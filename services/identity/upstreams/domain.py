@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from enum import StrEnum
 
 PURPOSE = "upstreams"
@@ -9,6 +10,12 @@ PURPOSE = "upstreams"
 
 ARRIVALS = "upstream-arrivals"
 """The encryption purpose for the data of people who came back from an upstream and must still answer a question."""
+
+UNKNOWN_AGE = timedelta(days=1)
+"""If the upstream does not say when a person has proved who they are, we assume that it was this long ago."""
+
+AGE_MARGIN = timedelta(minutes=1)
+"""How long a sign-in must stay below a client's `max_age`, so that the browser has time to get back to the client."""
 
 NOT_FOR = ("operator", "auditor")
 """The roles that cannot sign in with an upstream. These people keep their password and their second factor, because
@@ -41,4 +48,7 @@ class Refusal(StrEnum):
     """An operator has disabled the account."""
     NEEDS_PASSWORD = "needs-password"  # noqa: S105
     NOT_FRESH = "not-fresh"
-    """The person should prove again who they are, but the upstream has not asked them to."""
+    """The person should prove again who they are, but the upstream has not asked them to, and a code to the phone
+    cannot make up for it: the account has a password, or no phone number."""
+    TOO_OLD = "too-old"
+    """The sign-in at the upstream is older than the client accepts. The browser goes there again for a new one."""

@@ -102,15 +102,18 @@ def add_link(session: Session, upstream: str, their_subject: str, subject: str, 
     session.execute(insert(upstream_links).values(row | {"linked_at": now, "used_at": now}))
 
 
-def note_use(session: Session, upstream: str, their_subject: str, now: datetime) -> bool:
-    """Note that this person signs in. Return False if they are not linked with any account."""
+def note_use(session: Session, upstream: str, their_subject: str, now: datetime, *, tells_time: bool) -> bool:
+    """Note that this person signs in, and whether the upstream has said when they signed in there. Return False if they
+    are not linked with any account."""
     this = (_LINK.upstream == upstream, _LINK.their_subject == their_subject)
-    return bool(session.execute(update(upstream_links).where(*this).values(used_at=now)).rowcount)
+    return bool(
+        session.execute(update(upstream_links).where(*this).values(used_at=now, tells_time=tells_time)).rowcount
+    )
 
 
 def list_links(session: Session, subject: str) -> list[Any]:
-    """Return the upstreams with which the account is linked, with `name`, `label`, `is_open`, `linked_at` and
-    `used_at`. Somebody who is linked twice with one upstream gets one entry."""
+    """Return the upstreams with which the account is linked, with `name`, `label`, `is_open`, `linked_at`,
+    `used_at` and `tells_time`. Somebody who is linked twice with one upstream gets one entry."""
     found = (
         select(
             upstreams.c.name,
@@ -118,6 +121,8 @@ def list_links(session: Session, subject: str) -> list[Any]:
             upstreams.c.is_open,
             func.min(_LINK.linked_at).label("linked_at"),
             func.max(_LINK.used_at).label("used_at"),
+            # of the kinds, only OpenID providers can tell the time of a sign-in
+            func.coalesce(func.bool_or(_LINK.tells_time), upstreams.c.kind == "openid").label("tells_time"),
         )
         .join(upstreams, upstreams.c.name == _LINK.upstream)
         .where(_LINK.subject == subject)
@@ -125,6 +130,11 @@ def list_links(session: Session, subject: str) -> list[Any]:
         .order_by(upstreams.c.name)
     )
     return list(session.execute(found))
+
+
+def move_links(session: Session, former: str, subject: str) -> bool:
+    """Give the links of the account `former` to another one. Return False if there were none."""
+    return bool(session.execute(update(upstream_links).where(_LINK.subject == former).values(subject=subject)).rowcount)
 
 
 def remove_links(session: Session, subject: str, upstream: str | None = None) -> bool:

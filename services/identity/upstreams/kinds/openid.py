@@ -28,6 +28,7 @@ from services.identity.upstreams.base import (
     SignIn,
     Unreadable,
     WrongToken,
+    added,
 )
 from services.identity.upstreams.id_tokens import IdTokens, is_time
 
@@ -57,6 +58,7 @@ class OpenIdOptions(Options):
         description=f"its values with which name and number were checked, separated by spaces; `{_EVERY}` for all",
     )
     face_levels: str = Field(default="", description="its values with which the person has shown their face")
+    face_gives_level_3: bool = added(False, "whether a face that it has checked gives level 3, as a clerk's check does")
     groups_claim: str = Field(default="", description="the claim with the groups of staff")
 
     @property
