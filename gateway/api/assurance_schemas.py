@@ -43,5 +43,5 @@ class AssuranceRaised(BaseModel):
     name: str = Field(description="masked", examples=["陈*明"])
     level: int
     joined: bool = Field(
-        default=False, description="whether an account that was opened at a counter was merged into this one"
+        default=False, description="whether an account from a counter or an external login was merged into this one"
     )

@@ -25,7 +25,10 @@ from services.notify import commands as notify_commands
 from services.notify import store as notify_store
 from services.notify.queries import list_inbox
 from services.rating.encounters import commands as encounter_commands
+from services.rating.messages import writing
+from services.rating.messages.queries import list_own_messages
 from tests.encounters import Case
+from tests.integration.test_rating_messages import Hall
 from tests.transactions import opened
 
 CATALOGUE = shipped()
@@ -145,6 +148,15 @@ def test_the_inbox_has_what_was_told_at_the_counter(notify_database, former, per
         notify_commands.join_recipient(session, told(event))
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
         assert list_inbox(session, former.subject, None, 20).rows == []
+
+
+def test_messages_to_departments_come_along(rating_database, person):
+    hall = Hall(rating_database)
+    (former, message), (stranger, _) = hall.write(), hall.write()
+    with rating_database.transaction() as session:
+        writing.join_writer(session, joined(former, person))
+    assert [each["id"] for each in hall.call(person, list_own_messages, None, None)["items"]] == [message["id"]]
+    assert len(hall.call(stranger, list_own_messages, None, None)["items"]) == 1
 
 
 def test_the_person_rates_what_was_done_at_the_counter(rating_database, person):
