@@ -22,6 +22,7 @@ from cli import (
     endings,
     hardening,
     locks,
+    logins,
     next_steps,
     officers,
     processes,
@@ -73,11 +74,13 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
 def _find() -> list[Finding]:
     parts = {"processes": processes.ask_all, "databases": databases.look, "locks": locks.find, "ends": endings.find}
-    looks = at_once.look(parts | {"officers": officers.find})
+    looks = at_once.look(parts | {"officers": officers.find, "logins": logins.read})
     told, from_here, held, ends = (looks[part] for part in parts)
     # the disk and the processes come first, because they may be the cause of the other faults
     found = [*_about_disk(told), *_about_alerts(), *_about_processes(told)]
     seen = sights.reported(told) if isinstance(told, list) else {}
+    if isinstance(known := looks["logins"], logins.Logins):
+        seen = known.without_removed(seen)
     found += databases.faults(from_here if isinstance(from_here, dict) else {}, seen)
     found += held if isinstance(held, list) else []
     found += [_about_part(part, reports) for part, reports in sorted(seen.items())]
@@ -87,6 +90,7 @@ def _find() -> list[Finding]:
     found += ends if isinstance(ends, list) else [Finding(State.UNSEEN, "ends-unseen")]
     # if this cannot be read, there is a finding about the database already
     found += looks["officers"] if isinstance(looks["officers"], list) else []
+    found += known.findings() if isinstance(known, logins.Logins) else []
     return [*found, Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})]
 
 

@@ -14,12 +14,13 @@ from chassis import yaml_files
 from cli.identity import identity_call, note_change, sealing
 from services.identity.accounts.roles import Post
 from services.identity.notices import office_lists
-from services.identity.notices.office_lists import Calls, Found
+from services.identity.notices.office_lists import Found
+from services.identity.notices.office_tokens import Calls
 from services.identity.staff import office_store, offices
-from services.identity.staff.office_rules import Change, Rules, read_rules
+from services.identity.staff.office_rules import Change, Person, Rules, read_rules
 from services.identity.transaction import Call
 from services.identity.upstreams.asking import open_client
-from services.identity.upstreams.base import ListsStaff, NotSignedIn
+from services.identity.upstreams.base import HasDepartments, ListsStaff, NotSignedIn
 
 
 @click.command()
@@ -49,7 +50,8 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
         with calls().transaction() as tx:
             offices.save_rules(tx, name, rules, has_list=has_list)
             note_change(tx.session, "upstream", name, "staff changed")
-        office_lists.apply(calls, name, found)
+        if failed := office_lists.apply(calls, name, found):
+            raise click.ClickException(f"the rules count now, but the roles of {failed} people could not be changed")
     click.echo("All of this counts now.")
 
 
@@ -71,6 +73,10 @@ def _present(calls: Calls, name: str) -> Rules:
 async def _find(calls: Calls, name: str, rules: Rules) -> tuple[Found, bool]:
     async with open_client() as http:
         upstream = office_lists.open_upstream(calls(), name, http)
+        if rules.covers_sub_departments and not isinstance(upstream, HasDepartments):
+            raise click.ClickException(
+                f"{name} has no tree of departments: remove `sub_departments`, and name each group"
+            )
         try:
             found = await office_lists.find(calls, name, upstream, rules, renews=False)
         except NotSignedIn as error:
@@ -86,10 +92,22 @@ def _told(name: str, found: Found, rules: Rules) -> Iterator[str]:
         known = {their_id for person in found.people for their_id in person.ids}
         later = sum(bool(rules.post_of(groups).roles) for who, groups in found.members.items() if who not in known)
         yield f"{later} others get their roles when they first sign in with {name}."
-    if absent := [person.username for person in found.people if person.is_refused]:
-        yield f"{name} no longer knows these sign-ins, and the people have not come back: {', '.join(absent)}"
+    else:
+        yield from _doubts(name, [person for person in found.people if person.held and person.ids])
     if losing := found.needs_operator:
         yield f"{losing} would lose their roles at once. Is the list right? This never happens without --apply."
+
+
+def _doubts(name: str, staff: list[Person]) -> Iterator[str]:
+    if paused := ", ".join(person.username for person in staff if person.is_refused):
+        yield f"{name} no longer knows these sign-ins, so the roles are paused until the people come back: {paused}"
+    working = [person for person in staff if not person.is_refused]
+    if without := ", ".join(person.username for person in working if not person.has_token):
+        yield f"Nobody would notice if these leave, because there is no refresh token: {without}"
+    if failing := ", ".join(
+        f"{each.username} ({each.check_error})" for each in working if each.has_token and each.check_error
+    ):
+        yield f"The last check of these had no result: {failing}"
 
 
 def _line(change: Change) -> str:

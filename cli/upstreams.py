@@ -12,12 +12,20 @@ import click
 from cli.identity import identity_call, note_change, sealing
 from cli.offices import staff
 from cli.pairs import pairs
+from contracts.errors import NotFound
 from services.identity.accounts.domain import LOCALES
 from services.identity.factors import ways_in
+from services.identity.staff import offices
 from services.identity.upstreams import commands, looks, store
 from services.identity.upstreams.asking import SECONDS, open_client
-from services.identity.upstreams.base import Fault, Kind, Looks, Options
+from services.identity.upstreams.base import Kind, Looks, NotSignedIn, Options
+from services.identity.upstreams.domain import PURPOSE
 from services.identity.upstreams.kinds.known import KINDS
+
+_ADVICE = {
+    "secret": "Compare our id and secret with those that are registered there.",
+    "issuer": "Give the issuer exactly as it says, with or without the last slash.",
+}
 
 
 @click.group()
@@ -30,26 +38,37 @@ upstream.add_command(staff)
 
 @upstream.command()
 @click.argument("name")
-@click.option("--kind", type=click.Choice(sorted(KINDS)), default="openid", show_default=True)
+@click.option("--kind", type=click.Choice(sorted(KINDS)), help="The default for a new upstream is openid.")
 @click.option("--issuer", help="The address of an OpenID provider. The same as --set issuer=URL.")
 @click.option("--label", multiple=True, callback=pairs, metavar="LANGUAGE=TEXT", help="Its name on the button.")
 @click.option("--set", "given", multiple=True, callback=pairs, metavar="FIELD=VALUE", help="A setting of its kind.")
-def add(name: str, kind: str, issuer: str | None, label: dict[str, str], given: dict[str, str]) -> None:
-    """Add the upstream NAME, or change it. Its button is not shown yet.
+@click.option("--unset", multiple=True, metavar="FIELD", help="A setting that gets its default again.")
+def add(
+    name: str,
+    kind: str | None,
+    issuer: str | None,
+    label: dict[str, str],
+    given: dict[str, str],
+    unset: tuple[str, ...],
+) -> None:
+    """Add the upstream NAME, or change it. The button of a new one is not shown yet.
 
     Give a --label for each language, and the settings that `onehall upstream kinds` lists. Write a secret to a file,
-    and give --set client_secret=@FILE. The command asks the upstream whether it answers, and prints two addresses: one
-    that you register there, and one at which you sign in and see what arrives.
+    and give --set client_secret=@FILE. The command asks the upstream whether it answers, and prints the addresses that
+    you register there, and one at which you sign in and see what arrives.
+
+    If NAME exists, labels and settings that you do not give stay as they are, and `changed` lists the others.
     """
     given = given | ({"issuer": issuer} if issuer else {})
-    options, faults = commands.read_options(KINDS[kind], given)
-    if options is not None and not faults:
-        _look(KINDS[kind], options)
-    call = identity_call()
-    with sealing(), call.transaction() as tx:
-        commands.add_upstream(tx, KINDS[kind], name, label, given)
+    with sealing(), identity_call().transaction() as tx:
+        known = store.get(tx.session, name)
+        chosen = KINDS[kind or (known.kind if known else "openid")]
+        proposal = commands.propose(tx, chosen, name, label, given, unset)
+    _look(chosen, proposal.options)
+    with sealing(), identity_call().transaction() as tx:
+        saved = commands.add_upstream(tx, chosen, name, label, given, unset)
         note_change(tx.session, "upstream", name, "added or changed")
-    _show_addresses(name)
+    _print(_addresses(name) | ({"changed": saved.changes} if known else {}))
 
 
 def _look(kind: Kind, options: Options) -> None:
@@ -62,19 +81,37 @@ def _look(kind: Kind, options: Options) -> None:
 
     try:
         asyncio.run(look())
-    except Fault as fault:
-        raise click.ClickException(f"it does not answer as it should: {fault.word} ({fault.reason})") from None
+    except NotSignedIn as error:
+        parts = [f"it does not answer as it should: {error.word} ({error.reason})."]
+        parts += [f"It said “{options.redact(error.detail)}”."] if error.detail else []
+        raise click.ClickException(" ".join([*parts, _ADVICE.get(error.reason, "")])) from None
     except TimeoutError:
         raise click.ClickException(f"it did not answer within {SECONDS:.0f} seconds") from None
 
 
-def _show_addresses(name: str) -> None:
+def _addresses(name: str) -> dict[str, Any]:
     call = identity_call()
     base_url = call.configuration.base_url
     with sealing():
         trial = looks.make_link(call.keys, base_url, name, call.now)
-    shown = {"callback": f"{base_url}/login/from/{name}", "signed_out": f"{base_url}/signed-out", "try": trial}
-    click.echo(json.dumps(shown, indent=2))
+    return {"callback": f"{base_url}/login/from/{name}", "signed_out": f"{base_url}/signed-out", "try": trial}
+
+
+def _print(shown: dict[str, Any]) -> None:
+    click.echo(json.dumps(shown, ensure_ascii=False, indent=2))
+
+
+@upstream.command()
+@click.argument("name")
+def show(name: str) -> None:
+    """Print the labels and settings of the upstream NAME as JSON, without its secrets."""
+    with sealing(), identity_call().transaction() as tx:
+        row = store.get(tx.session, name)
+        if row is None:
+            raise NotFound("upstream", name)
+        options = commands.open_options(tx.keys.seal(PURPOSE), KINDS[row.kind], row)
+    shown = {"name": name, "kind": row.kind, "label": row.label, "is_open": row.is_open}
+    _print(shown | {"settings": commands.show_options(options)})
 
 
 @upstream.command("try")
@@ -82,7 +119,7 @@ def _show_addresses(name: str) -> None:
 def try_out(name: str) -> None:
     """Print a new address at which you sign in to the upstream NAME, and see what arrives. It works for a day."""
     _count_locked_out(name)
-    _show_addresses(name)
+    _print(_addresses(name))
 
 
 @upstream.command("open")
@@ -123,18 +160,27 @@ def list_upstreams() -> None:
 @upstream.command()
 @click.argument("name")
 @click.option("--yes", is_flag=True, help="Do not ask.")
-def remove(name: str, yes: bool) -> None:
-    """Remove the upstream NAME and all its links.
+@click.option("--keep-roles", is_flag=True, help="Let staff keep their roles, as if an operator had granted them.")
+def remove(name: str, yes: bool, keep_roles: bool) -> None:
+    """Remove the upstream NAME and all its links, and revoke the roles that it has given.
 
     People who sign in only with it must then recover their accounts. To hide the button, use `close`.
     """
     locked_out = _count_locked_out(name)
+    with identity_call().transaction() as tx:
+        listed = offices.list_staff(tx, name)
+    for person in listed:
+        paused = ", paused until `onehall user resume`" if keep_roles and person.is_refused else ""
+        click.echo(
+            f"{person.username} ({person.name}): {'keeps' if keep_roles else 'loses'} {', '.join(person.held)}{paused}"
+        )
     if not yes:
         click.confirm(f"{locked_out} people can sign in only with {name}. Remove it?", abort=True)
     with identity_call().transaction() as tx:
+        dismissed = [] if keep_roles else offices.dismiss_all(tx, name)
         commands.remove_upstream(tx, name)
         note_change(tx.session, "upstream", name, "removed")
-    click.echo(f"{name} is removed")
+    click.echo(f"{name} is removed" + (f", and {len(dismissed)} people have lost roles" if dismissed else ""))
 
 
 @upstream.command()

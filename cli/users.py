@@ -179,6 +179,19 @@ def enable(username: str) -> None:
     click.echo(f"{username} is enabled")
 
 
+@user.command()
+@click.argument("username")
+def resume(username: str) -> None:
+    """Lift the pause of the roles of USERNAME.
+
+    Roles pause when the external login from which they come refuses the person's token, until the next sign-in there.
+    Do this only if you know that the person still works there: until that sign-in, nobody notices if they leave.
+    """
+    with identity_call().transaction() as tx:
+        was_paused = staff.resume(tx, user_name_of(tx.session, username))
+    click.echo(f"the roles of {username} count again" if was_paused else f"no role of {username} is paused")
+
+
 @user.command("reset-factors")
 @click.argument("username")
 def reset_factors(username: str) -> None:

@@ -12,6 +12,7 @@ from gateway.pages import home
 from gateway.pages.entrances import APP_ENTRANCE, begin, finish
 from gateway.pages.page import ThisPage
 from gateway.pages.sign_in import Level
+from gateway.pages.signed_out import show_end
 from gateway.pages.signing_out import sign_out_of
 from gateway.pages.targets import MAX_ADDRESS
 from gateway.places import APP_PLACE
@@ -75,5 +76,5 @@ async def sign_out(page: ThisPage) -> Response:
 
 
 @router.get("/signed-out")
-async def show_signed_out(page: ThisPage) -> Response:
-    return page.render("signed_out.html", back=None, client=None)
+async def show_signed_out(page: ThisPage, there: str = "") -> Response:
+    return show_end(page, "signed_out.html", there, back=None, client=None)

@@ -26,6 +26,7 @@ from gateway import own_data
 from gateway.pages import matters
 from gateway.pages.other_browser import MayBeSaved
 from gateway.pages.page import FreshSignInNeeded, Page, ThisPage, text_in
+from gateway.pages.signed_out import show_end
 from gateway.pages.targets import MAX_ADDRESS, local_path
 from gateway.places import place_of
 from gateway.problems import sentence
@@ -210,5 +211,5 @@ closed = APIRouter()
 
 
 @closed.get("/account-closed")
-async def show_closed(page: ThisPage) -> Response:
-    return page.render("account_closed.html")
+async def show_closed(page: ThisPage, there: str = "") -> Response:
+    return show_end(page, "account_closed.html", there)

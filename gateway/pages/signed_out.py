@@ -7,6 +7,8 @@ sites after a post (`form-action`). So the browser opens the upstream by itself,
 
 from __future__ import annotations
 
+from typing import Any
+
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
@@ -20,11 +22,15 @@ HERE, THERE = "/signed-out", "/signed-out/upstream"
 BACK, BACK_SECONDS = "onehall_back", 600
 """The cookie with the page of an OAuth client to which the browser goes after it was at the upstream."""
 
+UPSTREAM_SECONDS = 24 * 3_600
+"""How long the browser remembers the upstream. Our session survives a restart of the browser or the app, so this must,
+too."""
+
 
 def keep_upstream_session(page: Page, response: Response, name: str, session: str | None) -> None:
     """Save in a cookie with which upstream the person has signed in, and the data that the process `logout-identity`
     needs to end the session there."""
-    page.cookies.set(response, UPSTREAM_SESSION, f"{name}.{session or ''}")
+    page.cookies.set(response, UPSTREAM_SESSION, f"{name}.{session or ''}", UPSTREAM_SECONDS)
 
 
 def by_way_of_upstream(page: Page, location: str | None, client: str | None, *, is_redirect: bool) -> Response | None:
@@ -38,12 +44,24 @@ def by_way_of_upstream(page: Page, location: str | None, client: str | None, *, 
     return response
 
 
+def show_end(page: Page, template: str, there: str, **values: Any) -> Response:
+    """Show another page with which a session ends, such as the app's. If the person has signed in with an upstream, the
+    browser goes there and comes back to this page. Only `HERE` is registered there, so that leads on."""
+    if not page.cookies.read(page.request, UPSTREAM_SESSION):
+        return page.render(template, is_still_there=there == "still", **values)
+    response = page.render(template, headers={"Refresh": f"1; url={THERE}"}, there=THERE, **values)
+    kept = {"location": page.request.url.path, "client": None, "is_redirect": True, "is_ours": True}
+    page.cookies.set(response, BACK, page.request.app.state.seal.close(kept), BACK_SECONDS)
+    return response
+
+
 @router.get(HERE)
 async def show_signed_out(page: ThisPage, there: str = "") -> Response:
     goes_there = bool(page.cookies.read(page.request, UPSTREAM_SESSION))
     kept = page.request.app.state.seal.open(page.cookies.read(page.request, BACK)) or {}
     if kept.get("is_redirect") and not goes_there:
-        response: Response = RedirectResponse(kept["location"], 303)
+        warning = "?there=still" if there == "still" and kept.get("is_ours") else ""
+        response: Response = RedirectResponse(kept["location"] + warning, 303)
     else:
         response = page.render(
             "signed_out.html",

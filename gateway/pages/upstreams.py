@@ -76,6 +76,12 @@ async def _leave(page: Page, begun: dict[str, Any], name: str) -> Response:
     how = (page.say.language, begun["fresh"] or "is_another" in begun, begun["look"], "is_asked" in begun)
     agent = page.request.headers.get("user-agent", "")
     told = await page.request.app.state.upstreams.ask("leave", name, *how, agent=agent)
+    if "failure" in told:
+        return _show_trial(page, name, told)
+    return _send_there(page, begun, name, told)
+
+
+def _send_there(page: Page, begun: dict[str, Any], name: str, told: dict[str, Any]) -> Response:
     if "script" in told:
         begun |= {"is_in_app": True}
         response = _show_entrance(page, name, told, _back_to_sign_in(page, begun["next"], name, "away"))
@@ -125,8 +131,11 @@ async def come_back(page: ThisPage, name: Name) -> Response:
     target = begun["next"]
     how = {"locale": begun["locale"], "is_fresh": begun["fresh"], "is_known": cookie is not None, "look": begun["look"]}
     told = await page.request.app.state.upstreams.ask("come_back", name, brought, **how)
-    if "arrived" in told:
-        response: Response = page.render("upstream_look.html", arrived=told["arrived"], name=name)
+    if "consent" in told:
+        # staff need a refresh token, which this upstream gives only after it has asked them
+        response = _send_there(page, begun, name, told["consent"])
+    elif "arrived" in told or "failure" in told:
+        response = _show_trial(page, name, told)
     elif "answer" in told:
         response = await _sign_in(page, name, begun, told)
     elif told["outcome"] == "elsewhere":
@@ -140,6 +149,13 @@ async def come_back(page: ThisPage, name: Name) -> Response:
     if cookie is not None:
         page.cookies.delete(response, cookie)
     return response
+
+
+def _show_trial(page: Page, name: str, told: dict[str, Any]) -> Response:
+    """Show an operator who tries the upstream what has arrived, or why nothing has."""
+    if "failure" in told:
+        return page.render("upstream_failed.html", failure=told["failure"], name=name)
+    return page.render("upstream_look.html", arrived=told["arrived"], warnings=told.get("warnings", ()), name=name)
 
 
 def _begun(page: Page, name: str, brought: dict[str, str]) -> tuple[str | None, dict[str, Any]]:

@@ -51,11 +51,14 @@ def demo_people() -> dict[str, Colleague]:
 
 @dataclass
 class Wecom:
-    """The messenger of an office. The clock `now` counts seconds."""
+    """The messenger of an office. The clock `now` counts seconds. `parents` has the parent of each
+    sub-department, and `unseen` the members outside the visible range of the application."""
 
     people: dict[str, Colleague] = field(default_factory=demo_people)
     now: Callable[[], float] = time.monotonic
     paths: tuple[str, ...] = ("/wwlogin/", "/connect/", "/cgi-bin/", _CONTACTS)
+    parents: dict[int, int] = field(default_factory=dict)
+    unseen: set[str] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self._tokens: dict[str, tuple[str, float]] = {}
@@ -105,12 +108,15 @@ class Wecom:
             return _refused(42001, "access_token expired")
         if path == "user/list_id":
             return self._list(asked.json()) if secret == CONTACTS_SECRET else _refused(48002, "api forbidden")
+        if path == "department/simplelist":
+            known = {each for who in self.people.values() for each in who.departments}.union(*self.parents.items())
+            return {"department_id": [{"id": each, "parentid": self.parents.get(each, 0)} for each in sorted(known)]}
         if secret != SECRET:
             return _refused(48002, "api forbidden")
         if path == "user/list":
             department = query.get("department_id", "")
             found = [id_ for id_, who in self.people.items() if department in map(str, who.departments)]
-            return {"userlist": [self._get({"userid": id_}) for id_ in found]}
+            return {"userlist": [self._get({"userid": id_}) for id_ in found if id_ not in self.unseen]}
         return self._identify(query.get("code", "")) if path == "auth/getuserinfo" else self._get(query)
 
     def _issue(self, query: Mapping[str, str]) -> dict[str, Any]:
@@ -134,6 +140,8 @@ class Wecom:
         person = self.people.get(query.get("userid", ""))
         if person is None:
             return _refused(60111, "userid not found")
+        if query["userid"] in self.unseen:
+            return _refused(60011, "no privilege to access/modify contact/party/agent")
         status = 2 if person.is_disabled else 1
         return {
             "userid": query["userid"],

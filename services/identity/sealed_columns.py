@@ -49,6 +49,7 @@ SEALED_COLUMNS: Final = (
     SealedColumn(endpoints, "sealed", "id", ENDPOINTS, place=str.encode),
     SealedColumn(postal_addresses, "sealed", "subject", POSTAL_ADDRESSES, place=str.encode),
     SealedColumn(office_posts, "renewal", "subject", OFFICES, place=str.encode),
+    SealedColumn(office_posts, "sign_out_hint", "subject", OFFICES, is_lasting=False, place=str.encode),
     SealedColumn(upstreams, "options", "name", UPSTREAMS, place=str.encode),
     SealedColumn(upstream_arrivals, "sealed", "secret_hash", ARRIVALS, is_lasting=False, place=str.encode),
 )

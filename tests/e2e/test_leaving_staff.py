@@ -88,7 +88,7 @@ def office(
     file.write_text(yaml.safe_dump({"groups": {2: {"roles": ["officer"], "department": "civil-affairs"}}}))
     onehall("upstream", "staff", office.upstream, str(file), "--apply")
     yield office
-    onehall("upstream", "remove", office.upstream, "--yes")
+    onehall("upstream", "remove", office.upstream, "--yes", "--keep-roles")
     office.server.shutdown()
     office.server.server_close()
     # other tests list officers

@@ -22,7 +22,7 @@ from services.identity import demo_logins as demo
 from services.identity import metrics
 from services.identity import store as identity_store
 from services.identity.accounts.roles import Post
-from services.identity.notices import office_lists, office_times
+from services.identity.notices import office_times
 from services.identity.notices.offices import follow
 from services.identity.sealing import hash_secret
 from services.identity.sessions import store as sessions
@@ -32,7 +32,7 @@ from services.identity.staff import commands as staff
 from services.identity.staff import office_store, offices
 from services.identity.staff.office_rules import Rules
 from services.identity.upstreams import buttons, commands, store
-from services.identity.upstreams.base import Away, CodeRefused, Person
+from services.identity.upstreams.base import Person
 from services.identity.upstreams.kinds.known import KINDS
 from tests.command_line import call_command
 from tests.integration.identity_driver import BASE, COOKIE_KEY, Driver
@@ -333,70 +333,6 @@ def test_staff_need_two_factors_and_the_operator_may_vouch_for_them(office):
     assert come_back()["must_enrol"], "the upstream does not say that it has asked for two"
     office.save(replace(RULES, vouches=True))
     assert "session" in come_back()
-
-
-# An upstream without a list
-
-
-class Renewing:
-    """An upstream that cannot list its members. It can only say, for one token, whether it still knows the person.
-    `people` has those whom it knows, by their tokens."""
-
-    def __init__(self, people: dict[str, Person]) -> None:
-        self.people = people
-        self.is_away = False
-
-    async def renew(self, renewal: str) -> Person:
-        if self.is_away:
-            raise Away("503")
-        if renewal not in self.people:
-            raise CodeRefused("invalid_grant")
-        person = self.people.pop(renewal)
-        self.people[f"{renewal}+"] = person
-        return replace(person, renewal=f"{renewal}+")
-
-
-def renew(office: Office, upstream: Renewing) -> None:
-    found = asyncio.run(office_lists.find(office.calls, office.name, upstream, RULES, renews=True))
-    assert not found.needs_operator
-    office_lists.apply(office.calls, office.name, found)
-
-
-def test_without_a_list_a_refused_token_ends_the_session_only(office):
-    office.save(has_list=False)
-    known = {}
-    people = []
-    for _ in range(2):
-        account, their_id, _ = office.hire(2)
-        person = Person(their_id, "王芳", groups=("2",), renewal=f"r-{their_id}")
-        people.append((account, person, office.come_back(person)["session"]))
-        known[person.renewal] = person
-    upstream = Renewing(known)
-    (gone, person, session), (stays, other, open_session) = people
-
-    upstream.is_away = True
-    with pytest.raises(Away):
-        renew(office, upstream)
-    upstream.is_away = False
-    renew(office, upstream)
-    renew(office, upstream)
-    assert office.is_open(session), "each token was replaced by the next"
-
-    upstream.people = {token: each for token, each in upstream.people.items() if each is other}
-    renew(office, upstream)
-    assert (office.is_open(session), office.post(gone), office.links(gone)) == (False, OFFICER, 1)
-    assert (office.is_open(open_session), office.post(stays)) == (True, OFFICER)
-
-    def absent() -> list[str]:
-        with office.driver.database.transaction() as transaction:
-            return [each.username for each in office_store.list_people(transaction, office.name) if each.is_refused]
-
-    assert absent() == [gone.username]
-    session = office.come_back(replace(person, renewal="new"))["session"]
-    upstream.people["new"] = replace(person, groups=())
-    assert absent() == []
-    renew(office, upstream)
-    assert (office.post(gone), office.is_open(session)) == (Post(), False), "they have left all groups"
 
 
 # A large office

@@ -8,7 +8,7 @@ import uuid
 from datetime import UTC, datetime
 
 import pytest
-from sqlalchemy import select, text
+from sqlalchemy import select, text, update
 
 from chassis.resealing import SealedColumn, reseal
 from chassis.sealing import Seal, SealedOtherwise
@@ -43,6 +43,7 @@ from services.identity.signing_in import arrivals
 from services.identity.signing_in.arrivals import Arrival
 from services.identity.staff import offices
 from services.identity.staff.office_rules import Rules
+from services.identity.staff.tables import office_posts
 from services.identity.unsent_forms.commands import keep_form
 from services.identity.upstreams import commands as upstreams
 from services.identity.upstreams.answers import Answer
@@ -160,7 +161,10 @@ def test_all_of_identity_opens_with_the_new_key_alone(driver):
         arrived = Arrival(Answer("sealed", Person("p-1"), driver.now), Why.NEW, "web", "/", None)
         arrivals.ask(driver.tx(session), arrived)
         offices.save_rules(driver.tx(session), "sealed", Rules(()), has_list=False)
-        offices.take_post(driver.tx(session), "sealed", Person("p-1", renewal="token"), subject)
+        offices.take_post(driver.tx(session), "sealed", Person("p-1", groups=("1",), renewal="token"), subject)
+        session.execute(
+            update(office_posts).where(office_posts.c.subject == subject).values(sign_out_hint=office_posts.c.renewal)
+        )
         factors.save_totp(
             session, subject, driver.keys.seal(SEALED_FOR).close(b"secret", subject.encode()), 1, driver.now
         )

@@ -20,6 +20,7 @@ FOUND_BY = (
     "doctor",
     "databases",
     "locks",
+    "logins",
     "queues",
     "endings",
     "officers",

@@ -7,39 +7,28 @@ knows them.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection, Iterable, Mapping
+import logging
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 
 import httpx2
 
 from chassis import clock
-from contracts.errors import NotFound
+from contracts.errors import NotFound, ServiceUnavailable
+from services.identity.notices.office_tokens import Calls, Checked, check_all, in_transaction
 from services.identity.staff import office_store, offices
 from services.identity.staff.office_rules import Change, Person, Rules, are_too_many, plan
 from services.identity.transaction import Call
 from services.identity.upstreams import store as upstream_store
-from services.identity.upstreams.asking import SECONDS
-from services.identity.upstreams.base import (
-    CodeRefused,
-    Fault,
-    ListsStaff,
-    NotSignedIn,
-    Renews,
-    Slow,
-    Unreadable,
-    Upstream,
-    WrongToken,
-)
+from services.identity.upstreams.base import HasDepartments, ListsStaff, Renews, Slow, Unreadable, Upstream
 from services.identity.upstreams.commands import open_options
 from services.identity.upstreams.domain import PURPOSE
 from services.identity.upstreams.kinds.known import KINDS
 
-_LIST_SECONDS = 120.0
-_AT_ONCE = 20
-"""How many requests about single people may be sent to an upstream at the same time."""
+log = logging.getLogger(__name__)
 
-Calls = Callable[[], Call]
-"""Makes the object with which functions of `identity` use the database, with the present time."""
+_LIST_SECONDS = 120.0
 
 Members = Mapping[str, Collection[str]]
 """The ids of people at an upstream, with their groups."""
@@ -47,20 +36,26 @@ Members = Mapping[str, Collection[str]]
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """What an upstream says about its office: the people whom this platform knows, what changes for them, whose tokens
-    were refused, and all members. `members` is None if the upstream has no list."""
+    """What an upstream says about its office.
+
+    - `people`, `changes`: the people whom this platform knows, and what changes for them.
+    - `members`: everybody who works there, or None if the upstream has no list.
+    - `pauses`, `checked`: without a list, the accounts whose roles must be paused or resumed, and the results of
+      checking each person.
+    """
 
     people: list[Person]
     changes: list[Change]
-    refused: list[str] = field(default_factory=list)
     members: Members | None = None
+    pauses: list[str] = field(default_factory=list)
+    checked: Checked = field(default_factory=Checked)
 
     @property
     def needs_operator(self) -> int:
-        """The number of people who would lose their roles or sessions, or 0 if they are so few that no operator has to
-        confirm it."""
-        losing = sum(change.takes_away for change in self.changes) + len(self.refused)
-        return losing if are_too_many(losing, len(self.people)) else 0
+        """The number of people who would lose their roles, or 0 if they are so few that no operator has to confirm it.
+        A pause does not count: a provider may let all tokens expire at once, and a sign-in lifts it."""
+        losing = sum(change.takes_away for change in self.changes)
+        return losing if are_too_many(losing, sum(bool(person.held) for person in self.people)) else 0
 
 
 def open_upstream(call: Call, name: str, http: httpx2.AsyncClient) -> Upstream:
@@ -74,100 +69,56 @@ def open_upstream(call: Call, name: str, http: httpx2.AsyncClient) -> Upstream:
 
 
 async def find(calls: Calls, name: str, upstream: Upstream, rules: Rules, *, renews: bool) -> Found:
-    """Ask who works at the office, and return the changes that the rules require. Nothing is changed yet. Raise a
-    `Fault` if the upstream gives no usable answer, or if its list is empty.
+    """Ask who works at the office, and return the changes that the rules require. No role is changed yet. Raise a
+    `Fault` if the upstream has a list, and it is unusable or empty.
 
     With `renews`, an upstream without a list is asked about each person. Otherwise, its last answers count.
     """
     # read our people first: whoever signs in for the first time while the list is read may be missing there
-    people = await asyncio.to_thread(_list_people, calls(), name)
+    people = await in_transaction(calls, lambda tx: office_store.list_people(tx.session, name))
     if isinstance(upstream, ListsStaff):
-        members = await _read_list(upstream, {their_id for person in people for their_id in person.ids})
-        return Found(people, plan(people, members, rules), members=members)
-    known = {their_id: person.groups for person in people for their_id in person.ids}
-    if renews and isinstance(upstream, Renews):
-        known |= await _renew_all(calls, name, upstream, people)
-    refused = await asyncio.to_thread(_list_refused, calls(), name)
-    return Found(people, plan(people, known, rules), refused)
+        members = await _read_list(upstream, {their_id for person in people for their_id in person.ids}, rules)
+        return Found(people, plan(people, members, rules), members)
+    checked = await check_all(calls, name, upstream, people) if renews and isinstance(upstream, Renews) else Checked()
+    known: dict[str, tuple[str, ...]] = {}
+    for person in people:
+        # only one of the person's ids there has the token
+        news = [checked.groups[their_id] for their_id in person.ids if their_id in checked.groups]
+        known |= dict.fromkeys(person.ids, news[0] if news else person.groups)
+    # whoever has neither roles nor a token may have left long ago, so new roles wait for their next sign-in
+    followed = [person for person in people if person.given.roles or person.has_token or not person.ids]
+    pauses = await in_transaction(calls, lambda tx: office_store.list_pauses_due(tx.session, name))
+    return Found(people, plan(followed, known, rules), None, pauses, checked)
 
 
-def apply(calls: Calls, name: str, found: Found) -> None:
-    """Make the changes that `find` has returned, in one transaction for each person."""
-    for change in found.changes:
-        with calls().transaction() as tx:
-            offices.change(tx, name, change)
-    for subject in found.refused:
-        with calls().transaction() as tx:
-            offices.end_refused(tx, subject)
+def apply(calls: Calls, name: str, found: Found) -> int:
+    """Make the changes that `find` has returned, in one transaction for each person. Return for how many people this
+    has failed."""
+    work = [partial(offices.settle_pause, subject=subject) for subject in found.pauses]
+    work += [partial(offices.change, upstream=name, changed=change) for change in found.changes]
+    failed = 0
+    for change in work:
+        try:
+            with calls().transaction() as tx:
+                change(tx)
+        except ServiceUnavailable:
+            raise
+        except Exception:
+            # the others must lose their roles anyway
+            log.exception("the roles of one person from %s could not be changed", name)
+            failed += 1
+    return failed
 
 
-async def _read_list(upstream: ListsStaff, known: Collection[str]) -> Members:
+async def _read_list(upstream: ListsStaff, known: Collection[str], rules: Rules) -> Members:
     try:
         async with asyncio.timeout(_LIST_SECONDS):
             members = {member.subject: member.groups async for member in upstream.list_staff(known)}
+            if rules.covers_sub_departments and isinstance(upstream, HasDepartments):
+                parents = await upstream.list_parents()
+                members = {who: rules.with_parents(groups, parents) for who, groups in members.items()}
     except TimeoutError:
         raise Slow(f"{_LIST_SECONDS:.0f}s") from None
     if not members:
         raise Unreadable("empty-list")
     return members
-
-
-async def _renew_all(calls: Calls, name: str, upstream: Renews, people: Iterable[Person]) -> dict[str, tuple[str, ...]]:
-    """Ask the upstream about each person, with this person's token. Return the groups of those whom it still knows."""
-    tokens = await asyncio.to_thread(_open_renewals, calls(), name)
-    places, told, faults = asyncio.Semaphore(_AT_ONCE), dict[str, tuple[str, ...]](), list[Fault]()
-
-    async def renew(person: Person) -> None:
-        sealed, token = tokens[person.subject]
-        async with places:
-            if faults:
-                # the upstream does not work now
-                return
-            try:
-                async with asyncio.timeout(SECONDS):
-                    renewed = await upstream.renew(token)
-                if renewed.subject not in person.ids:
-                    raise WrongToken("sub")
-            except CodeRefused:
-                await asyncio.to_thread(_note_refused, calls(), person.subject, sealed)
-                return
-            except TimeoutError:
-                faults.append(Slow(f"{SECONDS:.0f}s"))
-                return
-            except NotSignedIn as error:
-                faults.append(error if isinstance(error, Fault) else Unreadable(error.reason))
-                return
-            # the former token may no longer work, so the new one is saved before anything else happens
-            await asyncio.to_thread(_save_renewal, calls(), person.subject, renewed.renewal)
-            told[renewed.subject] = renewed.groups
-
-    await asyncio.gather(*(renew(person) for person in people if person.subject in tokens))
-    if faults:
-        raise faults[0]
-    return told
-
-
-def _list_people(call: Call, name: str) -> list[Person]:
-    with call.transaction() as tx:
-        return office_store.list_people(tx.session, name)
-
-
-def _list_refused(call: Call, name: str) -> list[str]:
-    with call.transaction() as tx:
-        return office_store.list_refused(tx.session, name)
-
-
-def _open_renewals(call: Call, name: str) -> dict[str, tuple[bytes, str]]:
-    with call.transaction() as tx:
-        return offices.open_renewals(tx, name)
-
-
-def _note_refused(call: Call, subject: str, sealed: bytes) -> None:
-    with call.transaction() as tx:
-        office_store.note_refused(tx.session, subject, sealed, tx.now)
-
-
-def _save_renewal(call: Call, subject: str, renewal: str | None) -> None:
-    with call.transaction() as tx:
-        sealed = offices.close_renewal(tx, subject, renewal) if renewal else None
-        office_store.save_renewal(tx.session, subject, sealed)

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from dataclasses import replace
 
 import httpx2
 
 from chassis import outside
 from services.identity import metrics
 from services.identity.notices import office_lists
-from services.identity.notices.office_lists import Calls
+from services.identity.notices.office_tokens import Calls
 from services.identity.staff.office_store import Office
 from services.identity.upstreams.asking import open_client
 from services.identity.upstreams.base import Fault, NotSignedIn
@@ -47,13 +48,26 @@ async def _follow(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str
         upstream = await asyncio.to_thread(office_lists.open_upstream, calls(), name, http)
         found = await office_lists.find(calls, name, upstream, office.rules, renews=True)
     except NotSignedIn as error:
-        log.warning("nobody knows who has left %s: %s (%s)", name, error.word, error.reason)
-        outside.fails(part, f"{error.word} {error.reason}")
-        return error.word
-    if losing := found.needs_operator:
-        log.error("%s people would lose their roles from %s, so nothing was changed", losing, name)
+        return _fail(name, error)
+    losing = found.needs_operator
+    # a pause is never held back
+    failed = await asyncio.to_thread(office_lists.apply, calls, name, replace(found, changes=[]) if losing else found)
+    if losing:
+        log.error("%s people would lose their roles from %s, so no role was changed", losing, name)
         outside.fails(part, f"{HELD_BACK} {losing}")
         return HELD_BACK
-    await asyncio.to_thread(office_lists.apply, calls, name, found)
+    if outage := found.checked.outage:
+        return _fail(name, outage)
+    if errors := found.checked.errors:
+        log.warning("%s has not said whether %s people still work there", name, len(errors))
+    if failed:
+        outside.fails(part, f"{FAILED} {failed}")
+        return FAILED
     outside.works(part)
     return READ
+
+
+def _fail(name: str, error: NotSignedIn) -> str:
+    log.warning("nobody knows who has left %s: %s (%s)", name, error.word, error.reason)
+    outside.fails(outside.office(name), f"{error.word} {error.reason}")
+    return error.word

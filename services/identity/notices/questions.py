@@ -37,10 +37,11 @@ class Questions:
 
     @cached_property
     def _asker(self) -> Asker:
+        from services.identity.notices.office_sign_ins import StaffOfOffices
         from services.identity.upstreams.asker import Asker
 
         self._has_begun = True
-        return Asker(self.call, self._loop)
+        return Asker(self.call, self._loop, StaffOfOffices())
 
     def answer(self, method: str, body: bytes) -> dict[str, Any]:
         """Return the reply to a question of the gateway."""

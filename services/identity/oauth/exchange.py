@@ -56,7 +56,7 @@ class ActingPerson:
 
     def has_role(self, role: str) -> bool:
         """Return whether the person has this role now and already had it when their token was issued."""
-        return role in self.account.roles and role in self.token.claims["roles"]
+        return role in self.account.usable_roles and role in self.token.claims["roles"]
 
 
 @dataclass(frozen=True, slots=True)

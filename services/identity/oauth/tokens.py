@@ -107,7 +107,7 @@ class Issuer:
         `roles` are those with which it can work. `may_let_act` says whether it can give permissions to act for the
         person.
         """
-        roles = account.roles if self.tells_work(client, amr) else ()
+        roles = account.usable_roles if self.tells_work(client, amr) else ()
         return {"roles": list(roles), "may_let_act": not client.has_registered_itself}
 
     def sign(
@@ -290,12 +290,13 @@ def id_token(provider: IssuingProvider, client: Client, grantee: Grantee, access
 
 
 def _personal_claims(issuer: Issuer, client: Client, grantee: Grantee) -> dict[str, Any]:
-    is_for_staff = issuer.tells_work(client, grantee.family.amr)
+    roles = grantee.account.usable_roles
+    is_for_staff = bool(roles) and issuer.tells_work(client, grantee.family.amr)
     # the id of the token (`jti`) begins with the id of its family. So if the family is revoked, its access tokens are,
     # too, and they need no rows of their own
     claims = {
         "sub": issuer.subjects.seen_by(client, grantee.account.subject),
-        "roles": list(grantee.account.roles) if is_for_staff else [],
+        "roles": list(roles) if is_for_staff else [],
         "department": grantee.account.department if is_for_staff else None,
         # an API can require a recent sign-in or a certain level (RFC 9068, section 2.2.1; RFC 9470)
         "auth_time": int(grantee.family.signed_in_at.timestamp()),

@@ -9,6 +9,7 @@ from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.access_log.commands import A_DAY, note_looks, remembered_as
 from services.identity.access_log.domain import Look
+from services.identity.accounts.roles import usable
 from services.identity.endpoints.commands import addresses_of
 from services.identity.identifiers.store import open_row
 from services.identity.text import is_text
@@ -24,7 +25,7 @@ _FIND = Prepared(
     """
     SELECT account.subject, account.locale, account.name, account.email AS plain_mail,
         CASE WHEN account.disabled_at IS NULL THEN account.roles ELSE '{}' END AS roles, account.department,
-        known.kind, known.sealed, known.key_id,
+        account.paused_roles, known.kind, known.sealed, known.key_id,
         EXISTS (SELECT FROM postal_addresses WHERE subject = account.subject) AS has_postal_address,
         EXISTS (SELECT FROM endpoints WHERE subject = account.subject) AS has_endpoints,
         EXISTS (SELECT FROM recently WHERE key = wanted.look AND until > :now) AS is_noted,
@@ -79,7 +80,7 @@ def _contacts_of(tx: Transaction, subjects: list[str]) -> tuple[dict[str, dict[s
             "push": pushes.get(row.subject, ""),
             "wechat": chats.get(row.subject, ""),
             "letter": "yes" if row.has_postal_address else "",
-            "roles": " ".join(row.roles),
+            "roles": " ".join(usable(row.roles, row.paused_roles)),
             "department": row.department or "",
         }
         for row in rows

@@ -64,7 +64,7 @@ def _apps(session: Session, account: Account, now: datetime) -> list[dict[str, A
                 "name": client.name,
                 "since": _time(min(row.since for row in rows if row.client_id == client.id)),
                 "scopes": [scope for scope in SCOPES if scope in scopes],
-                "roles": list(account.roles) if may_know_work(client.id, client.channel) else [],
+                "roles": list(account.usable_roles) if may_know_work(client.id, client.channel) else [],
                 "may_let_act": not has_registered_itself(client.id),
                 "is_lasting": any(row.is_lasting for row in grants if row.client_id == client.id),
             }

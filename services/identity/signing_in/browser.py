@@ -62,6 +62,6 @@ def open_session(
         raise SignInRefused
     signed_in = BrowserSession(account, tx.now, signed_in_for, tuple(amr), proved_at=proved_at)
     sessions.begin(tx, secret, signed_in, browser.channel, previous=browser.previous, browser=browser.name)
-    actor = Actor(subject=subject, client="identity", channel=browser.channel, roles=account.roles)
+    actor = Actor(subject=subject, client="identity", channel=browser.channel, roles=account.usable_roles)
     outbox.add(tx.session, SignedIn(subject), sequence=sequence, actor=actor)
     return {"session": secret, "subject": subject, "max_age": int(SESSION_ABSOLUTE.total_seconds())}

@@ -29,6 +29,7 @@ from services.identity.security_notices.commands import note_change
 from services.identity.signing_in import existing_accounts, second_step, upstream_accounts
 from services.identity.signing_in.arrivals import Arrival, ask, document_of, take_arrival
 from services.identity.signing_in.browser import Browser
+from services.identity.signing_in.upstream_names import follow_name
 from services.identity.staff.offices import take_post
 from services.identity.text import is_name
 from services.identity.transaction import Transaction
@@ -182,6 +183,7 @@ def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser, *, n
         recovery_store.set_password(tx.session, account.subject, passwords.NOBODY)
         link(tx, account.subject, answer.upstream, answer.person.subject)
         upstream_accounts.note_use(tx, answer)
+    account = follow_name(tx, account, answer.person)
     upstream_accounts.update_assurance(tx, answer, account)
     document = document_of(answer.person)
     if document is not None and answer.person.has_shown_face:

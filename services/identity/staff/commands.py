@@ -27,7 +27,7 @@ from services.identity.registering import require_own_name
 from services.identity.security_notices import commands as notices
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
-from services.identity.staff import store
+from services.identity.staff import office_store, revocations, store
 from services.identity.staff.store import Member
 from services.identity.transaction import Transaction
 
@@ -48,11 +48,13 @@ def grant(
     *,
     department: str | None = None,
     hall: str | None = None,
+    by_office: bool = False,
 ) -> Post:
     """Give an account more roles, or another department or hall. Return its new post, which is all three together.
 
     If the person moves to another department, they lose the roles that they had before, and all their sessions and
-    tokens end. With a new role, programs of others must ask the person again whether they may use the account.
+    tokens end. With a new role, programs of others must ask the person again whether they may use the account. An
+    operator who grants a paused role lifts the pause. `by_office` says that the change follows the person's groups.
     Raise `InvalidInput`, `NotFound`, or `NotPermitted` for the caller's own account.
     """
     member = require_member(tx, username)
@@ -64,10 +66,14 @@ def grant(
         raise InvalidInput(faults)
     require_own_name(tx.session, post.department, None)
     _change(tx, member, post, "granted")
+    if not by_office:
+        _overrule_office(tx, member, post, roles)
+        if not set(roles).isdisjoint(member.paused_roles):
+            resume(tx, username)
     return post
 
 
-def revoke(tx: Transaction, username: str, roles: Collection[str]) -> Post:
+def revoke(tx: Transaction, username: str, roles: Collection[str], *, by_office: bool = False) -> Post:
     """Take roles away from an account. If `roles` is empty, take all. Return its new post (roles, department and hall).
 
     The person's next token does not have these roles. A token that was issued before keeps them until it expires. If no
@@ -82,7 +88,32 @@ def revoke(tx: Transaction, username: str, roles: Collection[str]) -> Post:
     if faults:
         raise InvalidInput(faults)
     _change(tx, member, post, "revoked")
+    if not by_office:
+        _overrule_office(tx, member, post, ())
     return post
+
+
+def resume(tx: Transaction, username: str) -> bool:
+    """Lift the pause of a person's roles. Return False if there is none. Their office's login cannot check them until
+    they sign in there again. Raise `NotFound`, or `NotPermitted` for the caller's own account."""
+    member = require_member(tx, username)
+    if member.paused_roles:
+        office_store.forget_refusal(tx.session, member.subject)
+        set_paused(tx, member, ())
+    return bool(member.paused_roles)
+
+
+def set_paused(tx: Transaction, member: Member, roles: Collection[str]) -> None:
+    """Pause these roles, and resume all others. Other services are not told, so the person's cases stay assigned."""
+    if set(roles) == set(member.paused_roles):
+        return
+    store.set_paused(tx.session, member.subject, roles)
+    if set(roles) - set(member.paused_roles):
+        sessions.end_sessions(tx, member.subject, reason=Reason.UPSTREAM_ENDED)
+    else:
+        # a program that was allowed during the pause was not told that it would get the roles
+        sessions.end_apps_that_may_know_work(tx, member.subject)
+    note_change(tx, member.subject, "paused" if roles else "resumed")
 
 
 def disable(tx: Transaction, username: str) -> None:
@@ -155,6 +186,19 @@ def note_left(tx: Transaction, subject: str) -> None:
     _tell(tx, subject, Post(), has_left=True)
 
 
+def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Collection[str]) -> None:
+    """Remember what an operator has changed in the roles that come from the person's office."""
+    given = office_store.get_given(tx.session, member.subject)
+    if given is None:
+        return
+    has_moved = post.has_left(member.post) and post.has_left(given.post)
+    had = set(given.post.roles) & set(member.post.roles)
+    revoked = had if has_moved else had - set(post.roles)
+    # a role in another department is not the one that the office gives
+    restored = () if post.has_left(given.post) else granted
+    revocations.record(tx.session, member.subject, given, revoked=revoked, granted=restored)
+
+
 def _tell(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:
     """Send an event that tells other services about a person's new post (roles, department and hall), because they
     assign work to staff. `has_left` means that the person's work must be given to others. For a disabled account, the
@@ -178,6 +222,8 @@ def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
     if post == member.post:
         return
     store.save_post(tx.session, member.subject, post)
+    if member.paused_roles:
+        store.set_paused(tx.session, member.subject, [role for role in member.paused_roles if role in post.roles])
     if post.has_left(member.post):
         sessions.end_sessions(tx, member.subject, reason=Reason.LEFT)
     if set(post.roles) - set(member.post.roles):

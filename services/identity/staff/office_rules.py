@@ -16,6 +16,8 @@ LARGEST_PART = 0.02
 list is probably wrong."""
 
 _NOTHING = Post()
+_BELOW = "/*"
+"""A member of any department below `2` also has the group `2/*`, if a rule asks for it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +40,21 @@ class Rules:
                 post = Post(roles, post.department or given.department, post.hall or given.hall)
         return post
 
+    @property
+    def covers_sub_departments(self) -> bool:
+        return any(group.endswith(_BELOW) for group, _ in self.posts)
+
+    def with_parents(self, groups: Collection[str], parents: Mapping[str, str]) -> tuple[str, ...]:
+        """Return the groups, and a group for each department above them whose rule covers sub-departments."""
+        above = set[str]()
+        for group in groups:
+            parent = parents.get(group)
+            while parent is not None and parent not in above:
+                above.add(parent)
+                parent = parents.get(parent)
+        covering = [name for name, _ in self.posts if name.endswith(_BELOW) and name.removesuffix(_BELOW) in above]
+        return (*groups, *covering)
+
     def pack(self) -> dict[str, Any]:
         return {"posts": [[group, asdict(post)] for group, post in self.posts], "vouches": self.vouches}
 
@@ -45,6 +62,11 @@ class Rules:
     def unpack(cls, packed: Mapping[str, Any]) -> Rules:
         posts = tuple((group, Post(**given | {"roles": tuple(given["roles"])})) for group, given in packed["posts"])
         return cls(posts, packed["vouches"])
+
+
+def without_parents(groups: Iterable[str]) -> set[str]:
+    """Return the groups without those that `Rules.with_parents` has added."""
+    return {group for group in groups if not group.endswith(_BELOW)}
 
 
 def _fits(first: str | None, second: str | None) -> bool:
@@ -59,12 +81,18 @@ def read_rules(content: Any) -> Rules:
     _require(not unknown, f"`{'`, `'.join(map(str, unknown))}` is unknown: the file has `groups` and `two_factors`")
     vouches = content.get("two_factors", False)
     _require(isinstance(vouches, bool), "`two_factors` is true or false")
-    return Rules(tuple((str(group), _read_post(f"group {group}:", given)) for group, given in groups.items()), vouches)
+    posts = []
+    for group, given in groups.items():
+        post = _read_post(f"group {group}:", given)
+        is_covering = given.get("sub_departments", False)
+        _require(isinstance(is_covering, bool), f"group {group}: `sub_departments` is true or false")
+        posts += [(str(group), post), *([(f"{group}{_BELOW}", post)] if is_covering else [])]
+    return Rules(tuple(posts), vouches)
 
 
 def _read_post(where: str, given: Any) -> Post:
-    is_known = isinstance(given, dict) and not set(given) - {"roles", "department", "hall"}
-    _require(is_known, f"{where} it has `roles`, and perhaps `department` and `hall`")
+    is_known = isinstance(given, dict) and not set(given) - {"roles", "department", "hall", "sub_departments"}
+    _require(is_known, f"{where} it has `roles`, and perhaps `department`, `hall` and `sub_departments`")
     roles, department, hall = given.get("roles"), given.get("department"), given.get("hall")
     is_list = isinstance(roles, list) and roles and all(isinstance(role, str) for role in roles)
     _require(is_list, f"{where} `roles` is a list, such as [officer]")
@@ -91,6 +119,9 @@ class Person:
     - `ids`: their ids at the upstream. It is empty if they have removed the link.
     - `groups`, `given`: the groups that were last known, and the post that they gave.
     - `is_refused`: the upstream no longer accepts the token with which we ask about the person.
+    - `has_token`, `check_error`: whether we have such a token, and why its last use had no result.
+    - `revoked`: the roles of `given` that the account does not have, because an operator has revoked them.
+    - `has_other_office`: the account has its roles from another upstream, so this one gives and takes none.
     """
 
     subject: str
@@ -100,6 +131,15 @@ class Person:
     groups: tuple[str, ...] = ()
     given: Post = _NOTHING
     is_refused: bool = False
+    has_token: bool = False
+    check_error: str | None = None
+    revoked: tuple[str, ...] = ()
+    has_other_office: bool = False
+
+    @property
+    def held(self) -> tuple[str, ...]:
+        """The roles that the person has from this upstream."""
+        return tuple(role for role in self.given.roles if role not in self.revoked)
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +154,7 @@ class Change:
 
     @property
     def takes_away(self) -> bool:
-        return self.has_left or self.post.has_left(self.person.given)
+        return bool(self.person.held) and self.post.has_left(self.person.given)
 
 
 def plan(people: Iterable[Person], members: Mapping[str, Collection[str]], rules: Rules) -> list[Change]:
@@ -122,6 +162,8 @@ def plan(people: Iterable[Person], members: Mapping[str, Collection[str]], rules
     changes = []
     for person in people:
         known = [members[their_id] for their_id in person.ids if their_id in members]
+        if known and person.has_other_office:
+            continue
         groups = tuple(sorted({group for each in known for group in each}))
         post = rules.post_of(groups)
         if not known or (groups, post) != (person.groups, person.given):

@@ -2,7 +2,7 @@
 when they leave.
 
 An account has its roles from one upstream at most. Roles that an operator has given stay, unless a group gives them,
-too: from then on they count as roles from the upstream.
+too: from then on they count as roles from the upstream. They are paused while the upstream refuses the person's token.
 """
 
 from __future__ import annotations
@@ -16,17 +16,19 @@ from contracts.errors import NotFound
 from services.identity.accounts.roles import ALONE, Post
 from services.identity.registering import require_own_name
 from services.identity.security_notices import commands as notices
-from services.identity.sessions import commands as sessions
-from services.identity.sessions.domain import Reason
-from services.identity.staff import commands, office_store, store
+from services.identity.staff import commands, office_store, revocations, store
 from services.identity.staff.office_rules import Change, Rules
+from services.identity.staff.office_rules import Person as Colleague
 from services.identity.staff.office_store import Given, Office
+from services.identity.staff.store import Member
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store as upstream_store
 from services.identity.upstreams.base import Person
 
 PURPOSE = "office-renewals"
 """The encryption purpose for the tokens with which we ask an upstream about a person again."""
+
+GROUPS_UNKNOWN = "groups-left-out"
 
 
 def save_rules(tx: Transaction, upstream: str, rules: Rules, *, has_list: bool) -> None:
@@ -45,18 +47,19 @@ def take_post(tx: Transaction, upstream: str, person: Person, subject: str) -> b
     office = office_store.get(tx.session, upstream)
     if office is None:
         return False
-    given = office_store.get_given(tx.session, subject)
-    if given is not None and given.upstream != upstream:
-        if given.post.roles:
-            return office.rules.vouches
-        office_store.remove_given(tx.session, subject)
+    # the person has not asked for these roles, so the platform gives them
+    system = replace(tx, actor=SYSTEM)
+    known = office_store.get_given(tx.session, subject)
+    own = known if known is not None and known.upstream == upstream else None
+    groups = tuple(sorted(person.groups)) if person.has_all_groups else own.groups if own else ()
     # if the upstream has a list, only that says who has left
-    if person.groups or not office.has_list:
-        groups = tuple(sorted(person.groups))
-        # the person has not asked for these roles, so the platform gives them
-        _give(replace(tx, actor=SYSTEM), subject, Given(upstream, groups, office.rules.post_of(groups)))
-        renewal = None if office.has_list or not person.renewal else person.renewal
-        office_store.save_renewal(tx.session, subject, close_renewal(tx, subject, renewal) if renewal else None)
+    if not groups and (office.has_list or own is None):
+        return office.rules.vouches
+    if _give(system, subject, Given(upstream, groups, office.rules.post_of(groups))) and not office.has_list:
+        sealed = _close(tx, subject, person.renewal) if person.renewal else None
+        office_store.note_sign_in(tx.session, subject, sealed, None if person.has_all_groups else GROUPS_UNKNOWN)
+        if own is not None and own.is_refused:
+            settle_pause(system, subject)
     return office.rules.vouches
 
 
@@ -64,52 +67,114 @@ def change(tx: Transaction, upstream: str, changed: Change) -> None:
     """Change a person's roles according to the office's list. Somebody who has left also loses the link with the
     upstream, and gets a notice."""
     subject = changed.person.subject
-    if changed.has_left:
-        _give(tx, subject, None)
-        if changed.person.ids and upstream_store.remove_links(tx.session, subject, upstream):
-            notices.note_change(tx, subject, security.UPSTREAM_REMOVED)
-    else:
-        _give(tx, subject, Given(upstream, changed.groups, changed.post))
+    _give(tx, subject, Given(upstream, changed.groups, changed.post), has_left=changed.has_left)
+    if changed.has_left and changed.person.ids and upstream_store.remove_links(tx.session, subject, upstream):
+        notices.note_change(tx, subject, security.UPSTREAM_REMOVED)
 
 
-def end_refused(tx: Transaction, subject: str) -> None:
-    """End the sessions of somebody whose token the upstream no longer accepts. Tokens also expire, so the person keeps
-    the roles and signs in again."""
-    if office_store.take_refused(tx.session, subject):
-        sessions.end_sessions(tx, subject, reason=Reason.UPSTREAM_ENDED)
+def list_staff(tx: Transaction, upstream: str) -> list[Colleague]:
+    """Return everybody who has roles from the upstream."""
+    if office_store.get(tx.session, upstream) is None:
+        return []
+    return [person for person in office_store.list_people(tx.session, upstream) if person.held]
 
 
-def close_renewal(tx: Transaction, subject: str, renewal: str) -> bytes:
-    return tx.keys.seal(PURPOSE).close(renewal.encode(), subject.encode())
+def dismiss_all(tx: Transaction, upstream: str) -> list[Colleague]:
+    """Revoke all roles that come from an upstream which is removed in this transaction. Return who had any."""
+    # nobody may sign in and get roles between this and the removal
+    upstream_store.lock(tx.session, upstream)
+    staff = list_staff(tx, upstream)
+    for person in staff:
+        _give(tx, person.subject, Given(upstream, (), Post()), has_left=True)
+    return staff
 
 
-def open_renewals(tx: Transaction, upstream: str) -> dict[str, tuple[bytes, str]]:
-    """Return the tokens with which we ask the upstream about each person, by account. Each is a pair: encrypted, and
-    decrypted."""
-    seal, found = tx.keys.seal(PURPOSE), {}
-    for subject, sealed in office_store.list_renewals(tx.session, upstream).items():
-        if (opened := seal.open_unless_lost(sealed, subject.encode())) is not None:
-            found[subject] = sealed, opened.decode()
-    return found
+def settle_pause(tx: Transaction, subject: str) -> None:
+    """Pause the roles of somebody whose token the upstream refuses, and end their sessions. Tokens also expire, so the
+    person keeps their cases, and has the roles again after the next sign-in there."""
+    member = _lock(tx, subject)
+    if member is not None:
+        given = office_store.get_given(tx.session, subject)
+        commands.set_paused(tx, member, given.paused(member.post.roles) if given else ())
 
 
-def _give(tx: Transaction, subject: str, given: Given | None) -> None:
-    """Replace the roles that a person has from an upstream. `None` takes them all away."""
+# Tokens
+
+
+def open_renewals(tx: Transaction, upstream: str) -> dict[str, tuple[bytes, str | None]]:
+    """Return the tokens with which we ask the upstream about its staff, by account. Each is a pair: encrypted, and
+    decrypted. The second is None if the key is lost."""
+    found = office_store.list_renewals(tx.session, upstream)
+    return {subject: (sealed, _open(tx, subject, sealed)) for subject, sealed in found.items()}
+
+
+def replace_token(tx: Transaction, subject: str, previous: bytes, token: str) -> None:
+    office_store.replace_renewal(tx.session, subject, previous, renewal=_close(tx, subject, token))
+
+
+def note_checked(tx: Transaction, subject: str, previous: bytes, person: Person) -> None:
+    """Save the tokens that the upstream has returned for the encrypted token `previous`."""
+    tokens = {"renewal": person.renewal, "sign_out_hint": person.session}
+    sealed = {column: _close(tx, subject, token) for column, token in tokens.items() if token}
+    error = None if person.has_all_groups else GROUPS_UNKNOWN
+    office_store.replace_renewal(tx.session, subject, previous, check_error=error, **sealed)
+
+
+def open_sign_out_hint(tx: Transaction, upstream: str, their_subject: str) -> str | None:
+    """Return the ID token of this person's last refresh, or None if there was none since their sign-in."""
+    found = office_store.get_sign_out_hint(tx.session, upstream, their_subject)
+    return _open(tx, *found) if found else None
+
+
+def _close(tx: Transaction, subject: str, token: str) -> bytes:
+    return tx.keys.seal(PURPOSE).close(token.encode(), subject.encode())
+
+
+def _open(tx: Transaction, subject: str, sealed: bytes) -> str | None:
+    opened = tx.keys.seal(PURPOSE).open_unless_lost(sealed, subject.encode())
+    return None if opened is None else opened.decode()
+
+
+# Roles
+
+
+def _lock(tx: Transaction, subject: str) -> Member | None:
     username = store.get_username(tx.session, subject)
-    if username is None:
-        return
-    member = commands.require_member(tx, username)
+    return None if username is None else store.lock_member(tx.session, username)
+
+
+def _give(tx: Transaction, subject: str, given: Given, *, has_left: bool = False) -> bool:
+    """Replace the roles that a person has from an upstream. Return False if nothing was changed, because the account
+    is closed or follows another upstream."""
+    member = _lock(tx, subject)
+    if member is None:
+        return False
     known = office_store.get_given(tx.session, subject)
-    before, after = known.post if known else Post(), given.post if given else Post()
-    if before != after and set(member.post.roles).isdisjoint(ALONE):
-        if lost := _lost(before, after, member.post.roles):
-            commands.revoke(tx, username, lost)
-        if after.roles:
-            commands.grant(tx, username, after.roles, department=after.department, hall=after.hall)
-    if given is None:
+    if known is not None and known.upstream != given.upstream:
+        if known.binds(member.post.roles) or not given.post.roles:
+            return False
+        office_store.remove_given(tx.session, subject)
+        known = None
+    if given != known:
+        _replace_roles(tx, member, known.post if known else Post(), given)
+    if has_left:
         office_store.remove_given(tx.session, subject)
     elif given != known:
         office_store.save_given(tx.session, subject, given)
+    if member.paused_roles or (known is not None and known.is_refused):
+        # roles that are added during a pause are paused, too
+        settle_pause(tx, subject)
+    return True
+
+
+def _replace_roles(tx: Transaction, member: Member, before: Post, given: Given) -> None:
+    after = revocations.apply(tx.session, member.subject, given)
+    if before == given.post or not set(member.post.roles).isdisjoint(ALONE):
+        return
+    if lost := _lost(before, given.post, member.post.roles):
+        commands.revoke(tx, member.username, lost, by_office=True)
+    if after.roles:
+        commands.grant(tx, member.username, after.roles, department=after.department, hall=after.hall, by_office=True)
 
 
 def _lost(before: Post, after: Post, roles: Collection[str]) -> list[str]:

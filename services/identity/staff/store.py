@@ -11,7 +11,7 @@ from sqlalchemy import Row, func, or_, select, text, update
 
 from chassis.database import Session
 from services.identity import tables
-from services.identity.accounts.roles import Post
+from services.identity.accounts.roles import OF_OFFICERS, OFFICER, Post
 
 _ACCOUNT = tables.accounts.c
 _POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall)
@@ -25,6 +25,7 @@ class Member:
     username: str
     post: Post
     disabled_at: datetime | None
+    paused_roles: tuple[str, ...] = ()
 
 
 def lock_member(session: Session, username: str) -> Member | None:
@@ -34,13 +35,14 @@ def lock_member(session: Session, username: str) -> Member | None:
     Other transactions can still add rows that refer to the account. If they had to wait, they could block this
     transaction, because they may hold locks on sessions that will end here.
     """
-    found = select(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.disabled_at, *_POST).where(
+    found = select(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.disabled_at, _ACCOUNT.paused_roles, *_POST).where(
         _ACCOUNT.username == username, _ACCOUNT.closed_at.is_(None)
     )
     row = session.execute(found.with_for_update(key_share=True)).first()
     if row is None:
         return None
-    return Member(row.subject, row.username, Post(tuple(row.roles), row.department, row.hall), row.disabled_at)
+    post = Post(tuple(row.roles), row.department, row.hall)
+    return Member(row.subject, row.username, post, row.disabled_at, tuple(row.paused_roles))
 
 
 def get_username(session: Session, subject: str) -> str | None:
@@ -65,6 +67,10 @@ def save_post(session: Session, subject: str, post: Post) -> None:
     session.execute(update(tables.accounts).where(_ACCOUNT.subject == subject).values(asdict(post)))
 
 
+def set_paused(session: Session, subject: str, roles: Collection[str]) -> None:
+    session.execute(update(tables.accounts).where(_ACCOUNT.subject == subject).values(paused_roles=list(roles)))
+
+
 def set_disabled(session: Session, subject: str, at: datetime | None) -> None:
     session.execute(update(tables.accounts).where(_ACCOUNT.subject == subject).values(disabled_at=at))
 
@@ -75,9 +81,9 @@ def list_members(
     """Return staff accounts and disabled accounts, sorted by user name, beginning after `after`."""
     # write the condition exactly as in the index, because otherwise PostgreSQL does not use the index
     is_meant = or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None))
-    found = select(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.disabled_at, *_POST).where(
-        is_meant, _ACCOUNT.closed_at.is_(None), _ACCOUNT.username > after
-    )
+    found = select(
+        _ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.disabled_at, *_POST, _ACCOUNT.paused_roles
+    ).where(is_meant, _ACCOUNT.closed_at.is_(None), _ACCOUNT.username > after)
     if role is not None:
         found = found.where(_ACCOUNT.roles.contains([role]))
     if department is not None:
@@ -87,11 +93,12 @@ def list_members(
 
 def list_working(session: Session, role: str, department: str | None, limit: int) -> list[Row[Any]]:
     """Return everybody who works in this role. With `department`, only those who work there. Disabled and closed
-    accounts are left out."""
+    accounts, and paused roles, are left out."""
     # write the first condition exactly as in the index, because otherwise PostgreSQL does not use the index
     found = select(_ACCOUNT.subject, _ACCOUNT.hall).where(
         or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None)),
         _ACCOUNT.roles.contains([role]),
+        ~_ACCOUNT.paused_roles.overlap([role, OFFICER] if role in OF_OFFICERS else [role]),
         _ACCOUNT.closed_at.is_(None),
         _ACCOUNT.disabled_at.is_(None),
     )
@@ -108,7 +115,7 @@ def load_shown(session: Session, subject: str) -> Any:
     return session.execute(
         select(
             *(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.assurance, *_POST),
-            *(_ACCOUNT.registered_at, _ACCOUNT.disabled_at),
+            *(_ACCOUNT.registered_at, _ACCOUNT.disabled_at, _ACCOUNT.paused_roles),
             open_sessions.label("sessions"),
             last.label("last_sign_in"),
         ).where(_ACCOUNT.subject == subject)

@@ -9,27 +9,33 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Collection, Coroutine, Mapping
 from dataclasses import replace
-from typing import Any, TypeVar
+from datetime import datetime
+from typing import Any, Protocol, TypeVar
 
 import httpx2
 
 from chassis import clock, outside, recently
 from contracts.errors import NotFound
 from services.identity import metrics
+from services.identity.accounts.roles import Post
 from services.identity.limits import guard
 from services.identity.limits import store as limit_store
 from services.identity.limits.domain import SIGN_IN_ADDRESS
-from services.identity.transaction import Call
+from services.identity.transaction import Call, Transaction
 from services.identity.upstreams import answers, looks, store
 from services.identity.upstreams.answers import Answer
 from services.identity.upstreams.asking import SECONDS, open_client
 from services.identity.upstreams.base import (
+    AsksConsent,
     CodeRefused,
     Fault,
+    HasDepartments,
     HasScript,
     NotSignedIn,
+    Options,
+    Person,
     SignIn,
     SignsOut,
     Slow,
@@ -37,6 +43,7 @@ from services.identity.upstreams.base import (
 )
 from services.identity.upstreams.commands import open_options
 from services.identity.upstreams.domain import PURPOSE
+from services.identity.upstreams.id_tokens import session_of
 from services.identity.upstreams.kinds.known import KINDS
 from services.identity.upstreams.states import LIFETIME, States
 from services.identity.upstreams.store import UpstreamRow
@@ -50,11 +57,31 @@ before it signs them out."""
 ResultT = TypeVar("ResultT")
 
 
+class StaffRules(Protocol):
+    """The rules by which the groups of an upstream give roles (`staff.office_rules.Rules`)."""
+
+    @property
+    def covers_sub_departments(self) -> bool: ...
+
+    def post_of(self, groups: Collection[str]) -> Post: ...
+
+    def with_parents(self, groups: Collection[str], parents: Mapping[str, str]) -> tuple[str, ...]: ...
+
+
+class Staff(Protocol):
+    """What is known about the staff of upstreams."""
+
+    def get_rules(self, tx: Transaction, upstream: str) -> StaffRules | None: ...
+
+    def get_sign_out_hint(self, tx: Transaction, upstream: str, their_subject: str) -> str | None: ...
+
+
 class Asker:
     """Answers the gateway's questions. `call` makes the object with which functions of `identity` use the database, and
     `loop` is the event loop on which upstreams are asked."""
 
-    def __init__(self, call: Callable[[], Call], loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(self, call: Callable[[], Call], loop: asyncio.AbstractEventLoop, staff: Staff) -> None:
+        self._staff = staff
         self._call = call
         self._loop = loop
         keys = call().keys
@@ -86,7 +113,7 @@ class Asker:
         try:
             address = self._ask(row, upstream.address_for(sign_in))
         except NotSignedIn as error:
-            return self._failed(row, error)
+            return self._failed(row, error, look)
         return {"address": address, "state": state}
 
     def come_back(
@@ -105,6 +132,9 @@ class Asker:
         `is_known` says whether this browser has begun the sign-in. If another one has, the outcome is `elsewhere`, and
         the code is not used: it belongs to whoever was sent there. With `look`, an operator's test link, nobody is
         signed in, and `arrived` shows what the upstream has sent.
+
+        If staff come without a refresh token, `consent` has the `address` and the `state` of a second visit, at which
+        the upstream asks them for offline access. The browser should go there first. Citizens are never asked.
         """
         row, upstream = self._find(name, look)
         now = clock.now()
@@ -130,15 +160,20 @@ class Asker:
             if isinstance(error, CodeRefused):
                 with call.transaction() as tx:
                     limit_store.take(tx.session, tries, now)
-            return self._failed(row, error)
+            return self._failed(row, error, look)
         metrics.upstream_sign_ins.labels(name, "answered").inc()
-        if look is not None:
-            return {"arrived": looks.shown(person)}
         begun_at = self._states.begun_at(name, state, now) if state else None
-        answer = Answer(name, person, clock.now(), begun_at)
+        is_unchecked = self._lacks_token(row, upstream, person, is_trial=look is not None)
+        consent = {}
+        if is_unchecked and begun_at is not None and not self._states.is_for_consent(state):
+            consent = self._ask_for_consent(row, upstream, begun_at, locale)
+        if look is not None:
+            warnings = looks.warnings(self._options(row), person, is_unchecked=is_unchecked)
+            return {"arrived": looks.shown(person), "warnings": warnings} | consent
+        answer = Answer(name, self._with_parents(row, upstream, person), clock.now(), begun_at)
         session = looks.close_session(call.keys, person.session) if isinstance(upstream, SignsOut) else None
         kept = session if session is not None and len(session) <= MOST_SESSION else None
-        return {"answer": answers.close(call.keys.seal(answers.PURPOSE), answer), "session": kept}
+        return {"answer": answers.close(call.keys.seal(answers.PURPOSE), answer), "session": kept} | consent
 
     def sign_out(self, name: str, session: str | None, back: str) -> dict[str, Any]:
         """Return the `address` at the upstream that ends the person's session there, and then leads to `back`. If there
@@ -147,6 +182,7 @@ class Asker:
         if not isinstance(upstream, SignsOut):
             return {"outcome": "impossible"}
         hint = looks.open_session(self._call().keys, session) if session else None
+        hint = self._newest_hint(name, hint) if hint else None
         try:
             return {"address": self._ask(row, upstream.sign_out_address(hint, back))}
         except NotSignedIn as error:
@@ -155,6 +191,51 @@ class Asker:
     async def close(self) -> None:
         if self._http is not None:
             await self._http.aclose()
+
+    def _rules(self, row: UpstreamRow) -> StaffRules | None:
+        with self._call().transaction() as tx:
+            return self._staff.get_rules(tx, row.name)
+
+    def _lacks_token(self, row: UpstreamRow, upstream: Upstream, person: Person, *, is_trial: bool) -> bool:
+        """Return whether the person is staff, and has come without a token with which we could check them later. An
+        operator who tries a login for staff counts as staff."""
+        if person.renewal or not isinstance(upstream, AsksConsent) or not upstream.reads_groups:
+            return False
+        if is_trial or not person.has_all_groups:
+            return True
+        rules = self._rules(row) if person.groups else None
+        return rules is not None and bool(rules.post_of(person.groups).roles)
+
+    def _ask_for_consent(self, row: UpstreamRow, upstream: Upstream, begun_at: datetime, locale: str) -> dict[str, Any]:
+        if not isinstance(upstream, AsksConsent) or not upstream.wants_offline_access:
+            return {}
+        # it keeps the time of the first visit, so that a sign-in there still counts as fresh
+        state = self._states.new(row.name, begun_at, is_for_consent=True)
+        sign_in = replace(self._sign_in(row.name, state, locale, is_fresh=False), needs_consent=True)
+        return {"consent": {"address": self._ask(row, upstream.address_for(sign_in)), "state": state}}
+
+    def _with_parents(self, row: UpstreamRow, upstream: Upstream, person: Person) -> Person:
+        """Add the groups that rules for sub-departments need."""
+        if not isinstance(upstream, HasDepartments):
+            return person
+        rules = self._rules(row)
+        if rules is None or not rules.covers_sub_departments:
+            return person
+        try:
+            return replace(person, groups=rules.with_parents(person.groups, self._ask(row, upstream.list_parents())))
+        except NotSignedIn:
+            # the roles stay as they are until the next sync
+            return replace(person, groups=())
+
+    def _newest_hint(self, name: str, hint: str) -> str:
+        """Return the newest ID token of the same session. Casdoor forgets a token when it is refreshed."""
+        their_subject, sid = session_of(hint)
+        with self._call().transaction() as tx:
+            newest = self._staff.get_sign_out_hint(tx, name, their_subject)
+        return newest if newest is not None and session_of(newest)[1] == sid else hint
+
+    def _options(self, row: UpstreamRow) -> Options:
+        return open_options(self._call().keys.seal(PURPOSE), KINDS[row.kind], row)
 
     def _find(self, name: str, look: str | None) -> tuple[UpstreamRow, Upstream]:
         """Return the upstream with this name. Raise `NotFound` if there is none, or if it is closed and the operator's
@@ -167,9 +248,7 @@ class Asker:
             raise NotFound("upstream", name)
         known = self._opened.get(name)
         if known is None or known[0] != row:
-            kind = KINDS[row.kind]
-            options = open_options(call.keys.seal(PURPOSE), kind, row)
-            known = self._opened[name] = row, kind.open(options, self._client(), clock.now)
+            known = self._opened[name] = row, KINDS[row.kind].open(self._options(row), self._client(), clock.now)
             for outcome in ("answered", *(fault.word for fault in Fault.__subclasses__())):
                 # Prometheus does not see the first fault if its counter begins with it
                 metrics.upstream_sign_ins.labels(name, outcome)
@@ -201,7 +280,7 @@ class Asker:
         outside.works(part)
         return result
 
-    def _failed(self, row: UpstreamRow, error: NotSignedIn) -> dict[str, Any]:
+    def _failed(self, row: UpstreamRow, error: NotSignedIn, look: str | None = None) -> dict[str, Any]:
         metrics.upstream_sign_ins.labels(row.name, error.word).inc()
         log.log(
             logging.WARNING if isinstance(error, Fault) else logging.INFO,
@@ -210,7 +289,10 @@ class Asker:
             error.word,
             error.reason,
         )
-        return {"outcome": error.word}
+        if look is None:
+            return {"outcome": error.word}
+        failure = {"word": error.word, "reason": error.reason, "detail": self._options(row).redact(error.detail)}
+        return {"outcome": error.word, "failure": failure}
 
 
 async def _in_time(question: Coroutine[Any, Any, ResultT]) -> ResultT:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -31,6 +32,13 @@ class Answer:
     content: dict[str, Any]
 
 
+_MESSAGES = (
+    *("error", "error_description", "errcode", "errmsg", "errorCode", "errorMsg", "result"),
+    *("responseCode", "responseMessage", "Code", "Message", "message", "msg"),
+)
+"""The fields in which upstreams say what is wrong."""
+
+
 def open_client() -> httpx2.AsyncClient:
     """Return a client that uses the proxy of the environment, trusts the usual certificate authorities, and follows no
     redirects."""
@@ -45,6 +53,11 @@ async def ask(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -
     Raise `Away` if there is no answer, or one with status 5xx. Raise `Slow` if it takes too long, and `Unreadable` if
     it is no JSON object.
     """
+    return as_json(*await fetch(http, method, url, **request))
+
+
+async def fetch(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -> tuple[int, bytes]:
+    """Send one request, and return the status and the body of the response. Raise `Away` and `Slow` like `ask`."""
     try:
         async with http.stream(method, url, **request) as response:
             content = await _read(response)
@@ -55,13 +68,17 @@ async def ask(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -
         raise Away(type(error).__name__) from None
     if response.status_code >= httpx2.codes.INTERNAL_SERVER_ERROR:
         raise Away(str(response.status_code))
+    return response.status_code, content
+
+
+def as_json(status: int, content: bytes) -> Answer:
     try:
         found = json.loads(content)
-    except ValueError:
-        raise Unreadable(f"no-json-{response.status_code}") from None
+    except (ValueError, RecursionError):
+        raise Unreadable(f"no-json-{status}") from None
     if not isinstance(found, dict):
-        raise Unreadable(f"no-object-{response.status_code}")
-    return Answer(response.status_code, found)
+        raise Unreadable(f"no-object-{status}")
+    return Answer(status, found)
 
 
 async def _read(response: httpx2.Response) -> bytes:
@@ -71,6 +88,17 @@ async def _read(response: httpx2.Response) -> bytes:
         if len(content) > LARGEST_ANSWER:
             raise Unreadable("too-long")
     return bytes(content)
+
+
+def message_of(*contents: Mapping[str, Any]) -> str:
+    """Return what an upstream says about an error, as one printable line (`NotSignedIn.detail`)."""
+    parts = [content.get(name) for content in contents for name in _MESSAGES]
+    line = ": ".join(dict.fromkeys(str(part) for part in parts if part and isinstance(part, str | int)))
+    return printable(line)
+
+
+def printable(text: str) -> str:
+    return "".join(each if each.isprintable() else " " for each in text)
 
 
 def code_of(error: Any) -> str:

@@ -13,7 +13,7 @@ from datetime import datetime
 from typing import Any, Protocol, runtime_checkable
 
 import httpx2
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, SecretStr
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +27,7 @@ class SignIn:
       have 64 letters and digits.
     - `is_fresh`: the person must prove again who they are, even if they are already signed in there.
     - `locale`: the language of our page: `zh-Hans`, `zh-Hant` or `en`.
+    - `needs_consent`: the upstream must ask the person for offline access, so that we get a refresh token.
     - `agent`: how the browser names itself (`User-Agent`), in small letters. It is known only when the browser leaves.
     """
 
@@ -37,6 +38,7 @@ class SignIn:
     is_fresh: bool = False
     locale: str = "zh-Hans"
     agent: str = ""
+    needs_consent: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +56,8 @@ class Person:
     - `groups`: the groups or departments to which the person belongs there. They give staff their roles.
     - `session`: what the upstream needs to end its own session, such as an ID token.
     - `renewal`: a token with which `Renews.renew` can ask for this person later.
+    - `has_all_groups`: false if the upstream has left out the groups, so that they are unknown.
+    - `their_level`: how well the upstream says that it has checked the person, in its own words.
     """
 
     subject: str
@@ -67,6 +71,8 @@ class Person:
     groups: tuple[str, ...] = ()
     session: str | None = None
     renewal: str | None = None
+    has_all_groups: bool = True
+    their_level: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,14 +87,19 @@ class NotSignedIn(Exception):
     """Raised when a request to an upstream has failed. `reason` is a code for logs and for operators. It never contains
     a person's data, a ticket or the text of an answer.
 
-    `word` says in metrics and to the gateway what has happened.
+    `word` says in metrics and to the gateway what has happened. `detail` is the upstream's own message. It may contain
+    anything, so it is shown only to the operator who sets the upstream up, and never logged.
     """
 
     word = "refused"
 
-    def __init__(self, reason: str) -> None:
+    renewal: str | None = None
+    """The token that `Renews.renew` had received before it failed. The previous one may no longer work."""
+
+    def __init__(self, reason: str, detail: str = "") -> None:
         super().__init__(reason)
         self.reason = reason
+        self.detail = detail
 
 
 class Declined(NotSignedIn):
@@ -206,6 +217,26 @@ class ListsStaff(Protocol):
 
 
 @runtime_checkable
+class HasDepartments(Protocol):
+    """An upstream whose groups are departments in a tree."""
+
+    async def list_parents(self) -> Mapping[str, str]:
+        """Return the parent of each department. Raise a `Fault`."""
+
+
+@runtime_checkable
+class AsksConsent(Protocol):
+    """An upstream that may give a `renewal` only after it has asked the person (`SignIn.needs_consent`).
+
+    - `wants_offline_access`: we ask for offline access, so consent can help.
+    - `reads_groups`: it is set up for staff.
+    """
+
+    wants_offline_access: bool
+    reads_groups: bool
+
+
+@runtime_checkable
 class Renews(Protocol):
     """An upstream that has no list of staff, but can be asked about one person at a time."""
 
@@ -226,6 +257,18 @@ class Options(BaseModel):
         our id there. It can't change later, because people are linked by these ids."""
         raise NotImplementedError
 
+    @property
+    def expects_document(self) -> bool:
+        """Whether the operator has asked for identity documents, so that it is a mistake if none arrives."""
+        return False
+
+    def redact(self, text: str) -> str:
+        """Return a message of the upstream without our secrets, which it may quote."""
+        for _, value in self:
+            if isinstance(value, SecretStr) and value.get_secret_value():
+                text = text.replace(value.get_secret_value(), "***")
+        return text[:_MAX_DETAIL]
+
     @classmethod
     def added_fields(cls) -> set[str]:
         """Return the names of the settings that were declared with `added`."""
@@ -233,6 +276,10 @@ class Options(BaseModel):
 
 
 _ADDED: dict[str, Any] = {"added": True}
+_MAX_DETAIL = 300
+
+CHECKED_ADDRESSES = "whether it has checked with a code the phone numbers and email addresses that it calls verified"
+"""The description of the setting `are_addresses_checked`, which every kind has that sends such addresses."""
 
 
 def added(default: Any, description: str) -> Any:

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from pydantic import SecretStr, ValidationError
 
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.accounts.domain import LOCALES
-from services.identity.sealing import Seal
+from services.identity.sealing import Seal, SealedOtherwise
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store
 from services.identity.upstreams.base import Kind, Options
@@ -19,38 +20,109 @@ from services.identity.upstreams.domain import PURPOSE
 from services.identity.upstreams.store import UpstreamRow
 
 MAX_LABEL = 20
+MAX_ENGLISH_LABEL = 40
+"""A Latin letter is half as wide as a Chinese character."""
+
 _NAME = re.compile(r"[a-z][a-z0-9-]{0,39}")
+_HIDDEN = "***"
 
 
-def add_upstream(tx: Transaction, kind: Kind, name: str, label: Mapping[str, str], given: Mapping[str, str]) -> Options:
-    """Save a new upstream, which stays closed, or change a known one. `given` are the settings of its kind. Return the
-    parsed settings.
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """An upstream as it would be saved. `changes` has a line for each label and setting that would change."""
 
-    Raise `InvalidInput` if a setting is wrong. The kind and the `source` of a known upstream must not change: its ids
+    label: dict[str, str]
+    options: Options
+    changes: list[str]
+
+
+def propose(
+    tx: Transaction, kind: Kind, name: str, label: Mapping[str, str], given: Mapping[str, str], unset: Collection[str]
+) -> Proposal:
+    """Merge labels and settings with those that the upstream has, and check them. Settings in `unset` get their
+    defaults.
+
+    Raise `InvalidInput` if anything is wrong. The kind and the `source` of a known upstream must not change: its ids
     would then mean other people, who could get into the linked accounts.
     """
-    options, faults = read_options(kind, given)
-    if not _NAME.fullmatch(name):
-        faults.append(Fault(pointer="/name", rule="pattern", value=_NAME.pattern))
-    faults += [Fault(pointer=f"/label/{tag}", rule="required", value=None) for tag in LOCALES if not label.get(tag)]
-    faults += [
-        Fault(pointer=f"/label/{tag}", rule="maxLength", value=MAX_LABEL)
-        for tag, text in label.items()
-        if len(text) > MAX_LABEL
-    ]
+    known = store.get(tx.session, name)
+    if known is not None and known.kind != kind.name:
+        raise _other_login(known)
+    before = _stored_settings(tx, kind, known, given)
+    labels = (known.label if known else {}) | dict(label)
+    options, faults = read_options(kind, {key: value for key, value in before.items() if key not in unset} | {**given})
+    settable = [field for field in kind.options.model_fields if field not in given]
+    faults += [Fault(pointer="/unset", rule="enum", value=field) for field in unset if field not in settable]
+    faults += _name_faults(name, labels)
     if faults or options is None:
         raise InvalidInput(faults)
-    known = store.get(tx.session, name)
-    if known is not None and (known.kind, known.source) != (kind.name, options.source):
-        raise InvalidInput([Fault(pointer="/name", rule="not", value=f"the name of another login, {known.source}")])
+    if known is None:
+        return Proposal(labels, options, [])
+    if known.source != options.source:
+        raise _other_login(known)
+    changes = [*_changes(known.label, labels, "label "), *_changes(before, dict(options))]
+    return Proposal(labels, options, changes)
+
+
+def add_upstream(
+    tx: Transaction,
+    kind: Kind,
+    name: str,
+    label: Mapping[str, str],
+    given: Mapping[str, str],
+    unset: Collection[str] = (),
+) -> Proposal:
+    """Save a new upstream, which stays closed, or change a known one. See `propose`."""
+    proposal = propose(tx, kind, name, label, given, unset)
+    options = proposal.options
     sealed = close_options(tx.keys.seal(PURPOSE), name, options)
     plain = options.model_dump(include=options.added_fields(), exclude_defaults=True)
-    row = UpstreamRow(name, kind.name, dict(label), options.source, sealed, False, tx.now, plain)
-    store.save(tx.session, row)
-    return options
+    store.save(tx.session, UpstreamRow(name, kind.name, proposal.label, options.source, sealed, False, tx.now, plain))
+    return proposal
 
 
-def read_options(kind: Kind, given: Mapping[str, str]) -> tuple[Options | None, list[Fault]]:
+def _other_login(known: UpstreamRow) -> InvalidInput:
+    return InvalidInput([Fault(pointer="/name", rule="not", value=f"the name of another login, {known.source}")])
+
+
+def _stored_settings(
+    tx: Transaction, kind: Kind, known: UpstreamRow | None, given: Mapping[str, str]
+) -> dict[str, Any]:
+    try:
+        return dict(open_options(tx.keys.seal(PURPOSE), kind, known)) if known else {}
+    except SealedOtherwise:
+        # after the key was lost, a complete set of settings repairs the upstream
+        if read_options(kind, given)[0] is None:
+            raise
+        return {}
+
+
+def _name_faults(name: str, labels: Mapping[str, str]) -> Iterator[Fault]:
+    if not _NAME.fullmatch(name):
+        yield Fault(pointer="/name", rule="pattern", value=_NAME.pattern)
+    yield from (Fault(pointer=f"/label/{tag}", rule="required", value=None) for tag in LOCALES if not labels.get(tag))
+    for tag, text in labels.items():
+        if len(text) > (longest := MAX_ENGLISH_LABEL if tag == "en" else MAX_LABEL):
+            yield Fault(pointer=f"/label/{tag}", rule="maxLength", value=longest)
+
+
+def _changes(before: Mapping[str, Any], after: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
+    for key, value in after.items():
+        if value != before.get(key):
+            old, new = ("(none)" if each in (None, "") else _shown(each) for each in (before.get(key), value))
+            yield f"{prefix}{key}: {old} -> {new}"
+
+
+def show_options(options: Options) -> dict[str, Any]:
+    """Return all settings, without the values of secrets."""
+    return {field: _shown(value) for field, value in options}
+
+
+def _shown(value: Any) -> Any:
+    return _HIDDEN if isinstance(value, SecretStr) else value
+
+
+def read_options(kind: Kind, given: Mapping[str, Any]) -> tuple[Options | None, list[Fault]]:
     try:
         return kind.options(**given), []
     except ValidationError as error:

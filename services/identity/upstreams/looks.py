@@ -13,7 +13,7 @@ from typing import Any
 
 from services.identity.keys import Keys
 from services.identity.sealing import SealedOtherwise
-from services.identity.upstreams.base import Person
+from services.identity.upstreams.base import Options, Person
 
 LIFETIME = timedelta(days=1)
 _PURPOSE, _SESSIONS = "upstream-looks", "upstream-sessions"
@@ -49,6 +49,19 @@ def shown(person: Person) -> list[tuple[str, Any]]:
         ("two-factors", person.has_two_factors),
         ("groups", " ".join(person.groups)),
     ]
+
+
+def warnings(options: Options, person: Person, *, is_unchecked: bool) -> list[dict[str, str]]:
+    """Return what the operator should fix before people use the upstream. `is_unchecked` says that staff would come
+    without a token with which we could check them later."""
+    lacks_document = options.expects_document and person.document is None
+    found = {
+        "no-token": is_unchecked,
+        "groups-left-out": not person.has_all_groups,
+        "no-level": lacks_document and not person.their_level,
+        "no-document": lacks_document and bool(person.their_level),
+    }
+    return [{"code": code, "level": person.their_level} for code, is_so in found.items() if is_so]
 
 
 def close_session(keys: Keys, session: str | None) -> str | None:

@@ -16,15 +16,18 @@ LIFETIME = timedelta(hours=1)
 """How long a person may take at the upstream. Some register there first."""
 
 _RANDOM, _TIME, _PROOF = 24, 8, 32
+_CONSENT = "2"
 
 
 class States:
     def __init__(self, cookie_key: str, other_key: str | None = None) -> None:
         self._keys = [derive(key, "onehall.identity.upstream-states") for key in (cookie_key, other_key) if key]
 
-    def new(self, upstream: str, now: datetime, *, is_second: bool = False) -> str:
-        """Return a new state. `is_second` marks the second try of a browser that came back without its cookie."""
-        said = f"{secrets.token_hex(_RANDOM // 2)[1:]}{is_second:d}{int(now.timestamp()):0{_TIME}x}"
+    def new(self, upstream: str, now: datetime, *, is_second: bool = False, is_for_consent: bool = False) -> str:
+        """Return a new state. `is_second` marks the second try of a browser that came back without its cookie, and
+        `is_for_consent` a visit that only asks the person for offline access."""
+        mark = _CONSENT if is_for_consent else f"{is_second:d}"
+        said = f"{secrets.token_hex(_RANDOM // 2)[1:]}{mark}{int(now.timestamp()):0{_TIME}x}"
         return said + _proof(self._keys[0], upstream, said)
 
     def begun_at(self, upstream: str, state: str, now: datetime) -> datetime | None:
@@ -38,6 +41,9 @@ class States:
 
     def is_second(self, state: str) -> bool:
         return state[_RANDOM - 1 : _RANDOM] == "1"
+
+    def is_for_consent(self, state: str) -> bool:
+        return state[_RANDOM - 1 : _RANDOM] == _CONSENT
 
     def secrets_of(self, upstream: str, state: str) -> tuple[str, str]:
         """Return the `nonce` and the `verifier` of the sign-in with this state."""

@@ -44,6 +44,11 @@ def get(session: Session, name: str) -> UpstreamRow | None:
     return _row_of(row) if row else None
 
 
+def lock(session: Session, name: str) -> None:
+    """Let sign-ins with the upstream wait until the transaction ends (`lock_person`)."""
+    session.execute(select(_UPSTREAM.name).where(_UPSTREAM.name == name).with_for_update())
+
+
 def list_all(session: Session) -> list[UpstreamRow]:
     return [_row_of(row) for row in session.execute(select(upstreams).order_by(_UPSTREAM.added_at, _UPSTREAM.name))]
 

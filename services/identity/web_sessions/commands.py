@@ -11,6 +11,7 @@ from chassis.working_days import age_on, day_of
 from contracts import id_numbers
 from contracts.errors import SessionEnded
 from services.identity import store
+from services.identity.accounts.roles import usable
 from services.identity.identifiers.domain import EMAIL, ID_NUMBER, mask
 from services.identity.identifiers.store import get_address, get_confirmed
 from services.identity.mandate_requests.store import list_first
@@ -86,7 +87,7 @@ def use_web_session(provider: Provider, secret: str, *, is_idle: bool = False) -
         "language_chosen": row.language_chosen,
         "large_text": row.large_text,
         "unreachable": _masked_mail(provider.tx, row.subject) if row.is_unreachable else None,
-        "roles": list(row.roles),
+        "roles": list(usable(row.roles, row.paused_roles)),
         "department": row.department,
         "family": list_first(provider.session, row.subject, provider.now),
         "age": _age(tokens.get("born"), provider.now),

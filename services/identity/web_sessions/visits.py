@@ -68,7 +68,8 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
     family = oauth_store.get_family(provider.session, row.family_id)
     clerk = identity_store.get_account(provider.session, row.clerk)
     citizen = identity_store.get_account(provider.session, row.subject)
-    if family is None or family.revoked_at is not None or clerk is None or citizen is None or CLERK not in clerk.roles:
+    is_clerk = clerk is not None and CLERK in clerk.usable_roles
+    if family is None or family.revoked_at is not None or clerk is None or citizen is None or not is_clerk:
         raise SessionEnded
     actor = {"sub": row.clerk, "jti": f"{row.family_id}."}
     level, is_absent = level_at_counter(row.checks, citizen.assurance), AUTHORITY in row.checks

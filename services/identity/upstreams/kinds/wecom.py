@@ -13,7 +13,7 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from services.identity.upstreams.addresses import Address
-from services.identity.upstreams.asking import ask, code_of
+from services.identity.upstreams.asking import ask, code_of, message_of
 from services.identity.upstreams.base import (
     Away,
     CodeRefused,
@@ -108,7 +108,13 @@ class Wecom:
         # people of other offices have a number instead, or an id with a slash. They are not in this office's list
         if not isinstance(subject, str) or not subject or "/" in subject:
             raise NotAMember("not-of-this-office")
-        about = await self._get(subject)
+        try:
+            about = await self._get(subject)
+        except RefusesUs as error:
+            if error.reason not in _UNSEEN:
+                raise
+            # WeCom also identifies members outside the visible range of our application
+            raise NotAMember(error.reason, error.detail) from None
         if about.get("status") in _OFF:
             raise NotAMember("disabled")
         name, departments = about.get("name"), about.get("department")
@@ -143,6 +149,13 @@ class Wecom:
         off = await self._find_disabled({subject: groups[subject] for subject in known if subject in groups})
         for subject, departments in groups.items():
             yield Member(subject, () if subject in off else tuple(departments))
+
+    async def list_parents(self) -> dict[str, str]:
+        # our application may see only a part of the tree, but the contacts synchronisation sees all of it
+        found = (await self._ask(self._contacts, "GET", "department/simplelist", {})).get("department_id")
+        if not found or not isinstance(found, list) or not all(isinstance(each, dict) for each in found):
+            raise Unreadable("department_id")
+        return {str(each.get("id")): str(each.get("parentid")) for each in found}
 
     async def _find_disabled(self, people: Mapping[str, list[str]]) -> set[str]:
         """Return which of these people are disabled. `people` has the departments of each. WeCom is asked once for each
@@ -213,12 +226,12 @@ class Wecom:
 
 def _content_of(status: int, content: dict[str, Any]) -> dict[str, Any]:
     if status != httpx2.codes.OK:
-        raise RefusesUs(str(status))
+        raise RefusesUs(str(status), message_of(content))
     code = content.get("errcode", 0)
     if code == 0:
         return content
     error, reason = _FOLLOWS.get(code, (RefusesUs, code_of(code))) if isinstance(code, int) else (Unreadable, "errcode")
-    raise error(reason)
+    raise error(reason, message_of(content))
 
 
 KIND = Kind("wecom", WecomOptions, Wecom)

@@ -14,8 +14,9 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from services.identity.upstreams.addresses import Address
-from services.identity.upstreams.asking import Answer, ask, code_of
+from services.identity.upstreams.asking import Answer, ask, code_of, message_of
 from services.identity.upstreams.base import (
+    CHECKED_ADDRESSES,
     Away,
     CodeRefused,
     Kind,
@@ -26,6 +27,7 @@ from services.identity.upstreams.base import (
     RefusesUs,
     SignIn,
     Unreadable,
+    added,
 )
 from services.identity.upstreams.documents import document_among
 
@@ -61,6 +63,7 @@ class ZhelibanOptions(Options):
     are_numbers_checked: bool = Field(
         default=True, description="whether it sends names and ID numbers only of people whose identity it has checked"
     )
+    are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
     portal: Address = Field(default="https://portal.zjzwfw.gov.cn", description="the address where people sign in")
     api: Address = Field(
         default="https://ibcdsg.zj.gov.cn:8443/restapi/prod",
@@ -141,7 +144,7 @@ class Zheliban:
             subject=about["userId"],
             name=name if is_checked and isinstance(name, str) else "",
             document=document_among(kinds, about.get("idNo")) if is_checked else None,
-            phone=phone if isinstance(phone, str) and phone else None,
+            phone=phone if isinstance(phone, str) and phone and self._options.are_addresses_checked else None,
         )
 
 
@@ -159,14 +162,15 @@ def _signed(path: str, access_key: str, secret: str, now: datetime) -> dict[str,
 
 
 def _refusal_of(answer: Answer) -> NotSignedIn:
+    message = message_of(answer.content)
     if answer.status == httpx2.codes.TOO_MANY_REQUESTS:
         return Away(str(answer.status))
     if answer.status != httpx2.codes.OK:
-        return RefusesUs(_GATEWAY_REFUSES.get(str(answer.content.get("message")), str(answer.status)))
+        return RefusesUs(_GATEWAY_REFUSES.get(str(answer.content.get("message")), str(answer.status)), message)
     code = code_of(answer.content.get("errorCode"))
     if code in _TICKET_REFUSED:
-        return CodeRefused(code)
-    return NotAMember(code) if code == _NOBODY else RefusesUs(code)
+        return CodeRefused(code, message)
+    return NotAMember(code, message) if code == _NOBODY else RefusesUs(code, message)
 
 
 KIND = Kind("zheliban", ZhelibanOptions, Zheliban)

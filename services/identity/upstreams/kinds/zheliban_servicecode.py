@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from datetime import datetime
 from typing import Any, Final
 from urllib.parse import urlencode
@@ -13,8 +14,9 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from services.identity.upstreams.addresses import Address
-from services.identity.upstreams.asking import ask, code_of
+from services.identity.upstreams.asking import ask, code_of, message_of
 from services.identity.upstreams.base import (
+    CHECKED_ADDRESSES,
     CodeRefused,
     Kind,
     NotSignedIn,
@@ -23,6 +25,7 @@ from services.identity.upstreams.base import (
     RefusesUs,
     SignIn,
     Unreadable,
+    added,
 )
 from services.identity.upstreams.documents import document_among
 
@@ -48,6 +51,7 @@ _THERE = ZoneInfo("Asia/Shanghai")
 class ServicecodeOptions(Options):
     service_code: str = Field(description="our service code there (servicecode)")
     service_password: SecretStr = Field(description="its password (servicepwd)")
+    are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
     portal: Address = Field(default="https://puser.zjzwfw.gov.cn", description="the address where people sign in")
     api: Address = Field(
         default="https://appapi.zjzwfw.gov.cn/sso/servlet/simpleauth", description="the address that we ask"
@@ -76,7 +80,8 @@ class Servicecode:
         token = (await self._ask("ticketValidation", st=ticket)).get("token")
         if not isinstance(token, str) or not token:
             raise Unreadable("token")
-        return _person_of(await self._ask("getUserInfo", token=token))
+        person = _person_of(await self._ask("getUserInfo", token=token))
+        return person if self._options.are_addresses_checked else replace(person, phone=None)
 
     async def look(self) -> None:
         """Find out whether our service code is right, with a ticket that cannot exist."""
@@ -95,14 +100,14 @@ class Servicecode:
         answer = await ask(self._http, "POST", options.api, params={"method": method}, data=form | sent)
         result = code_of(answer.content.get("result"))
         if answer.status != httpx2.codes.OK or result != "0":
-            raise _refusal_of(answer.status, result)
+            raise _refusal_of(answer.status, result, message_of(answer.content))
         return answer.content
 
 
-def _refusal_of(status: int, result: str) -> NotSignedIn:
+def _refusal_of(status: int, result: str, message: str) -> NotSignedIn:
     if status != httpx2.codes.OK:
-        return RefusesUs(str(status))
-    return CodeRefused(result) if result in _TICKET_REFUSED else RefusesUs(result)
+        return RefusesUs(str(status), message)
+    return CodeRefused(result, message) if result in _TICKET_REFUSED else RefusesUs(result, message)
 
 
 def _person_of(told: dict[str, Any]) -> Person:

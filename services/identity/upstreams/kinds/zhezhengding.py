@@ -18,7 +18,7 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from services.identity.upstreams.addresses import Address
-from services.identity.upstreams.asking import ask, code_of
+from services.identity.upstreams.asking import ask, code_of, message_of
 from services.identity.upstreams.base import (
     Away,
     CodeRefused,
@@ -86,7 +86,11 @@ class Zhezhengding:
         if not isinstance(subject, str) or not subject:
             # the administrator of a tenant has none, and belongs to no organisation
             raise NotAMember("no-employee-code")
-        return Person(subject, name if isinstance(name, str) else "", groups=await self._groups_of(subject))
+        # everybody of the tenant can sign in there, and the tenant may be a whole province
+        groups = tuple(code for code in await self._groups_of(subject) if code in self._options.organizations.split())
+        if not groups:
+            raise NotAMember("other-organization")
+        return Person(subject, name if isinstance(name, str) else "", groups=groups)
 
     async def look(self) -> None:
         self._token.forget()
@@ -152,10 +156,11 @@ class Zhezhengding:
         content = answer.content.get("content")
         if answer.content.get("success") is True and isinstance(content, dict) and content.get("success") is True:
             return content
-        code = _code_among(content if isinstance(content, dict) else {}, answer.content)
+        contents = (content if isinstance(content, dict) else {}, answer.content)
+        code = _code_among(*contents)
         if code == _OLD_TOKEN:
             self._token.forget()
-        raise _refusal_of(code, answer.status)
+        raise _refusal_of(code, answer.status, message_of(*contents))
 
     def _signed(self, method: str, path: str, query: str) -> dict[str, str]:
         now = self._now().astimezone()
@@ -187,12 +192,12 @@ def _code_among(*contents: dict[str, Any]) -> str:
     return next((code_of(told[name]) for told in contents for name in names if told.get(name)), "unknown")
 
 
-def _refusal_of(code: str, status: int) -> NotSignedIn:
+def _refusal_of(code: str, status: int, message: str) -> NotSignedIn:
     if code in (_CODE_REFUSED, _OLD_TOKEN):
-        return CodeRefused(code)
+        return CodeRefused(code, message)
     if code == _WRONG_SIGNATURE:
-        return RefusesUs("secret")
-    return RefusesUs(code if status == httpx2.codes.OK else f"{status}-{code}")
+        return RefusesUs("secret", message)
+    return RefusesUs(code if status == httpx2.codes.OK else f"{status}-{code}", message)
 
 
 KIND = Kind("zhezhengding", ZhezhengdingOptions, Zhezhengding)
