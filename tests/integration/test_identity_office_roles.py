@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from importlib import import_module
 from typing import Any
 
 import pytest
+from sqlalchemy import text
 
 from contracts.actors import SYSTEM, Actor
 from onehall.local.logins import Answered
@@ -50,6 +52,16 @@ def test_a_revoked_role_does_not_come_back_with_a_new_account(office, way):
     new = come_back_new(office, their_id, "2")
     office.read()
     assert (new.subject != account.subject, office.post(new)) == (True, Post())
+
+
+def test_the_upgrade_remembers_what_was_revoked_before_it(office):
+    account, their_id, _ = office.hire(1, 2)
+    as_operator(office, staff.revoke, account, "officer")
+    with office.driver.database.transaction() as session:
+        session.execute(text("DELETE FROM office_revocations"))
+        session.execute(text(import_module("services.identity.migrations.versions.0049_leavers").EARLIER_REVOCATIONS))
+        store.remove_links(session, account.subject)
+    assert office.post(come_back_new(office, their_id, "1", "2", "9")).roles == ("clerk",)
 
 
 def test_a_revocation_ends_only_when_other_groups_give_another_post(office):

@@ -31,13 +31,13 @@ from services.identity.persons import register_elsewhere
 from services.identity.settings import IdentitySettings
 from services.identity.signing_in import by_upstream
 from services.identity.signing_in.browser import Browser
-from services.identity.upstreams import asker, commands, looks
+from services.identity.upstreams import asker, asking, commands, looks
 from services.identity.upstreams.kinds.known import KINDS
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import BASE, COOKIE_KEY
 from tests.integration.test_identity_upstreams import LABEL
 from tests.json_server import JsonServer
-from tests.processes import wait_until
+from tests.processes import SLOW, wait_until
 from tests.statements import counting
 
 KEY = ECKey.generate_key("P-256", {"kid": "one"})
@@ -65,7 +65,7 @@ class Login:
             return 200, {"issuer": self.issuer} | {name: f"{self.issuer}/{at}" for name, at in names.items()}
         self.tokens += 1
         if self.hangs:
-            self.hangs.wait(30)
+            self.hangs.wait(SLOW)
         now = int(time.time())
         about = {"iss": self.issuer, "aud": "onehall", "sub": "person-1", "iat": now, "exp": now + 60, "auth_time": now}
         return 200, {"id_token": jwt.encode({"alg": "ES256", "kid": "one"}, about | self.claims, KEY, ["ES256"])}
@@ -87,7 +87,7 @@ class Process:
 
     def ask(self, method: str, *args: Any, **kwargs: Any) -> Any:
         async def ask() -> Any:
-            direct = Direct({"logout-identity": self.url}, secret_of(COOKIE_KEY))
+            direct = Direct({"logout-identity": self.url}, secret_of(COOKIE_KEY), SLOW)
             try:
                 return result_of(await direct.call(Call("logout-identity", method, args, kwargs)))
             finally:
@@ -229,7 +229,9 @@ def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, log
         context.address.reset(address)
 
 
-def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, login):
+def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, login, monkeypatch):
+    for module in (asker, asking):
+        monkeypatch.setattr(module, "SECONDS", SLOW)
     states = [leave(process, login) for _ in range(20)]
     login.hangs = threading.Event()
     with ThreadPoolExecutor(len(states)) as pool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.unit.gateway_fakes import FakeRpc
+from tests.unit.test_gateway_staff import ID, MEMBER, PAGE, at
 from tests.unit.test_gateway_upstreams import EN, SESSION, STATE, opened
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")
@@ -39,6 +40,13 @@ def test_the_trial_quotes_the_error_of_the_provider(path: str) -> None:
     page = door.get(path, headers=EN).text
     assert "refuses our id or our secret" in page
     assert "invalid_client: &lt;b&gt;wrong" in page
+
+
+def test_operators_see_whose_roles_are_paused() -> None:
+    paused = MEMBER | {"paused_roles": ["officer"]}
+    _, door = at("operator", get_staff_member=paused, list_staff={"items": [paused, MEMBER], "next": None})
+    for path in ("/operator/staff", f"/operator/staff/{ID}"):
+        assert door.get(path, headers=PAGE).text.count("govuk-tag--yellow") == 1
 
 
 def test_the_upstream_is_remembered_when_the_app_is_restarted() -> None:

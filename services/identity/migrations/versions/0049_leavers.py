@@ -6,6 +6,18 @@ from alembic import op
 revision = "0049"
 down_revision = "0048"
 
+# so far, a revocation was only the difference between what the office gives and what the account has
+EARLIER_REVOCATIONS = """
+    INSERT INTO office_revocations (upstream, person_hash, roles, groups, post)
+    SELECT post.upstream, sha256(convert_to(link.their_subject, 'UTF8')),
+        ARRAY(SELECT unnest(post.roles) EXCEPT SELECT unnest(account.roles)), post.groups,
+        concat_ws(' ', array_to_string(post.roles, ','), coalesce(post.department, '-'), coalesce(post.hall, '-'))
+    FROM office_posts AS post
+    JOIN accounts AS account ON account.subject = post.subject
+    JOIN upstream_links AS link ON link.subject = post.subject AND link.upstream = post.upstream
+    WHERE NOT post.roles <@ account.roles
+"""
+
 
 def upgrade() -> None:
     op.execute("ALTER TABLE upstreams ADD COLUMN added_options jsonb NOT NULL DEFAULT '{}'")
@@ -23,19 +35,7 @@ def upgrade() -> None:
         )
         """
     )
-    # so far, a revocation was only the difference between what the office gives and what the account has
-    op.execute(
-        """
-        INSERT INTO office_revocations (upstream, person_hash, roles, groups, post)
-        SELECT post.upstream, sha256(convert_to(link.their_subject, 'UTF8')),
-            ARRAY(SELECT unnest(post.roles) EXCEPT SELECT unnest(account.roles)), post.groups,
-            concat_ws(' ', array_to_string(post.roles, ','), coalesce(post.department, '-'), coalesce(post.hall, '-'))
-        FROM office_posts AS post
-        JOIN accounts AS account ON account.subject = post.subject
-        JOIN upstream_links AS link ON link.subject = post.subject AND link.upstream = post.upstream
-        WHERE NOT post.roles <@ account.roles
-        """
-    )
+    op.execute(EARLIER_REVOCATIONS)
     # a trigger, because links are removed in many places, also by replicas of the previous release
     op.execute(
         """
