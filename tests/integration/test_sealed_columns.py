@@ -60,6 +60,7 @@ NEW_KEY = base64.urlsafe_b64encode(os.urandom(32)).decode()
 
 OTHERWISE = {
     "identity": {
+        "office_revocations.person_hash": "a hash without a key",
         "identifiers.sealed": "has an index to be made anew with it: test_identity_identifiers.py",
         "identifiers.blind_index": "the index",
         "mandate_requests.phone_index": "replaced with it: test_identity_mandate_requests.py",
