@@ -6,7 +6,7 @@ import click
 
 from cli.identity import identity_call, user_name_of
 from contracts.errors import InvalidInput
-from services.identity.staff import joining
+from services.identity.persons.joining_by_operator import join_accounts, require_joinable
 
 _REASONS = {
     "same": "both names mean the same account",
@@ -34,12 +34,12 @@ def join(former: str, username: str, *, other_name: bool, yes: bool) -> None:
     try:
         with identity_call().transaction() as tx:
             names = user_name_of(tx.session, former), user_name_of(tx.session, username)
-            ended, kept = joining.require_joinable(tx, *names, other_name=other_name)
+            ended, kept = require_joinable(tx, *names, other_name=other_name)
         if not yes:
             question = f"Close {ended.username} ({ended.name}), and give its cases and logins to {kept.username}"
             click.confirm(f"{question} ({kept.name})?", abort=True)
         with identity_call().transaction() as tx:
-            joining.join_accounts(tx, *names, other_name=other_name)
+            join_accounts(tx, *names, other_name=other_name)
     except InvalidInput as error:
         raise click.UsageError(_REASONS[error.faults[0]["value"]]) from None
     click.echo(f"{ended.username} is joined to {kept.username}")

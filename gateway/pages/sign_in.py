@@ -129,10 +129,12 @@ def _sign_in_page(
     behind = page_behind(page, target)
     owner = asked.get("owner") if is_own_change(behind) else None
     sentence = _told(page, asked, *told)
+    # this upstream would fail in the same way again
+    not_fresh = told[1] if sentence and told[0] == "not-fresh" else None
     if owner is not None:
         add_phone = _add_phone(owner["add_phone_with"], "/" if behind.startswith(ADD_PHONE) else behind)
     else:
-        add_phone = _add_phone(told[1] if sentence and told[0] == "not-fresh" else None, target)
+        add_phone = _add_phone(not_fresh, target)
     return page.render(
         "login.html" if owner is None or owner["has_password"] else "login_confirm.html",
         status=error[0],
@@ -144,6 +146,7 @@ def _sign_in_page(
         upstreams=[
             {"name": page.say.pick(each["label"]), "address": _button(each["name"], asked, target)}
             for each in usable_upstreams(asked.get("upstreams", []), owner, behind)
+            if each["name"] != not_fresh
         ],
         told=sentence,
         has_codes=page.request.app.state.settings.has_sms and _takes_codes(target),

@@ -31,7 +31,6 @@ from tests.integration.test_identity_upstreams import changes_of, clerk, upstrea
 
 __all__ = ("clerk", "run", "upstream")
 
-SAME_PHONE = "somebody whose external login has another person's phone number or name gets into their account"
 OFFICER = {"roles": ("officer",), "department": "civil-affairs"}
 
 
@@ -87,7 +86,7 @@ def test_who_registered_earlier_is_asked_for_that_account(upstream, match):
     assert (d.account.subject, d.account.assurance) == (account.subject, 2)
 
 
-@pytest.mark.attack(SAME_PHONE)
+@pytest.mark.attack("somebody whose external login has another person's phone number or name gets into their account")
 def test_a_shared_phone_opens_no_account_and_keeps_nobody_out(upstream):
     d, person = upstream.driver, upstream.person(phone=new_phone())
     mother = registered(d, "李秀英", person.phone)
@@ -196,7 +195,7 @@ def test_joining_confirms_no_number_and_opens_an_account_from_a_counter(upstream
         assert identity_store.get_hash(session, d.account.subject) == passwords.NOBODY, "it can be recovered"
 
 
-@pytest.mark.attack(SAME_PHONE)
+@pytest.mark.attack("somebody whose external login has another person's phone number or name gets into their account")
 def test_an_operator_is_told_why_two_accounts_are_not_joined(upstream, split, run):
     d, (person, own, made) = upstream.driver, split
     disabled = registered(d, person.name)

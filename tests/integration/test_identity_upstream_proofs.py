@@ -28,8 +28,6 @@ from tests.integration.test_identity_upstreams import upstream
 
 __all__ = ("upstream",)
 
-LEFT_OPEN = "somebody uses a browser that is still signed in at an external login to take over an account"
-PHONE_ALONE = "somebody with the phone alone takes over an account that has no password"
 NEW_PASSWORD = "blauer Regenschirm am Montag"
 MONTH = 30 * 24 * 3600
 
@@ -108,7 +106,7 @@ def test_the_login_and_a_code_to_the_phone_are_a_fresh_proof_for_a_quarter_of_an
     assert not is_fresh(d)
 
 
-@pytest.mark.attack(LEFT_OPEN)
+@pytest.mark.attack("somebody uses a browser that is still signed in at an external login to take over an account")
 def test_nothing_replaces_the_code_to_the_phone(upstream, person):
     d = upstream.driver
     confirm(upstream, person)
@@ -133,7 +131,7 @@ def test_nothing_replaces_the_code_to_the_phone(upstream, person):
     assert not is_fresh(d)
 
 
-@pytest.mark.attack(LEFT_OPEN)
+@pytest.mark.attack("somebody uses a browser that is still signed in at an external login to take over an account")
 def test_the_code_replaces_no_other_second_factor(upstream, person):
     d = upstream.driver
     confirm(upstream, person)
@@ -149,7 +147,7 @@ def test_the_code_replaces_no_other_second_factor(upstream, person):
     assert is_fresh(d)
 
 
-@pytest.mark.attack(LEFT_OPEN)
+@pytest.mark.attack("somebody uses a browser that is still signed in at an external login to take over an account")
 def test_staff_set_up_their_second_factor_after_the_code_and_not_instead(upstream, person):
     d = upstream.driver
     make_officer(d)
@@ -160,7 +158,7 @@ def test_staff_set_up_their_second_factor_after_the_code_and_not_instead(upstrea
     assert call(d, required_factor.begin_required_totp, pending)["secret"]
 
 
-@pytest.mark.attack(LEFT_OPEN)
+@pytest.mark.attack("somebody uses a browser that is still signed in at an external login to take over an account")
 def test_the_code_replaces_no_password(upstream, person):
     d = upstream.driver
     confirm(upstream, person)
@@ -261,7 +259,7 @@ def ask_for_code(d, person):
     return challenge, call(d, get_codes, [challenge], actor=NOTIFY).get(challenge, {}).get("code")
 
 
-@pytest.mark.attack(PHONE_ALONE)
+@pytest.mark.attack("somebody with the phone alone takes over an account that has no password")
 def test_a_text_message_signs_them_in_during_an_outage_and_changes_nothing(upstream, person):
     d = upstream.driver
     call(d, commands.set_open, upstream.name, is_open=False)
@@ -272,13 +270,13 @@ def test_a_text_message_signs_them_in_during_an_outage_and_changes_nothing(upstr
         password_change.change_password(d.as_call(), d.session, "", NEW_PASSWORD)
 
 
-@pytest.mark.attack(PHONE_ALONE)
+@pytest.mark.attack("somebody with the phone alone takes over an account that has no password")
 def test_staff_get_no_code(upstream, person):
     make_officer(upstream.driver)
     assert ask_for_code(upstream.driver, person)[1] is None
 
 
-@pytest.mark.attack(PHONE_ALONE)
+@pytest.mark.attack("somebody with the phone alone takes over an account that has no password")
 def test_this_was_not_me_ends_all_codes(upstream, person):
     d = upstream.driver
     confirm(upstream, person)

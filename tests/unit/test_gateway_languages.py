@@ -101,7 +101,7 @@ FAMILIES = (
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "doubt.", "receipt.handed-",
-    "arrived.", "upstream-look.", "upstream-told.", "upstream.not-",
+    "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",
 )  # fmt: skip

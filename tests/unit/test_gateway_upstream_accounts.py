@@ -80,6 +80,7 @@ def test_who_cannot_meet_a_clients_demand_can_add_a_phone() -> None:
     door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED}))
     page = door.get(f"/login?next={REQUEST}&told=not-fresh&by=city", headers=EN).text
     assert link(page, "Add my phone number").startswith("/login/with/city?next=%2Faccount%2Fsecurity%2Faddress")
+    assert "Sign in with" not in page
 
 
 def test_the_login_is_asked_for_a_new_sign_in_only_if_its_own_is_too_old() -> None:

@@ -6,7 +6,7 @@ document. They say that the other account is theirs, too. Everything is moved th
 because nobody can sign in to it.
 
 Accounts that a partner or a takeover of cases has opened follow in the same way (`follow`). Operators join the
-accounts that a clerk may not (`staff.joining`).
+accounts that a clerk may not (`joining_by_operator`).
 """
 
 from __future__ import annotations
