@@ -16,7 +16,6 @@ from tests.e2e.test_pages import (
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -31,7 +30,7 @@ from tests.variants import long
 
 __all__ = ("base", "browser")
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 ITEM = "/app/items/residence-permit"
 ADDRESS, OTHER, LATER, LOST, NEVER_SENT = "建安北路8号", "思源大道2号", "思源大道3号", "平安大道5号", "金安大道4号"

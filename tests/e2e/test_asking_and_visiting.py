@@ -11,7 +11,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     visiting,
     words_of,
@@ -19,7 +18,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 from tests.processes import wait_until
 from tests.variants import ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 OFFICER, EXPERT = "officer", "officer2"
 QUESTION, OPINION = "Is there a licence for this address?", "There is none."

@@ -18,7 +18,6 @@ from tests.e2e.test_pages import (
     browser,
     expect_history,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -32,7 +31,7 @@ from tests.variants import long
 
 __all__ = ("base", "browser", "draft", "paper", "phone")
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 CARD = "#document-identity-card"
 TYPED = "建安北路28号"

@@ -15,13 +15,12 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     sign_in,
     visiting,
 )
 from tests.variants import ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 BEGIN = {
     "officer": "/work",

@@ -15,7 +15,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     visiting,
@@ -24,7 +23,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
 from tests.e2e.test_registering import begin, give_codes, give_details, let_it_wait, new_number
 from tests.variants import ways, without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 NUMBER = "Z510000003"
 """The number of a birth certificate in the local register. The mother of this child is `citizen2`."""

@@ -13,7 +13,6 @@ from tests.e2e.test_officers_day import decide
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
-    needs_chromium,
     open_signed_in,
     visiting,
 )
@@ -22,7 +21,7 @@ from tests.sent_mails import mails
 from tests.unit.files import picture
 from tests.variants import with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 PAPER, NOTE = "ground-proof", "Please call Mr Zhang about page three."
 

@@ -18,7 +18,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     say,
     visiting,
@@ -29,7 +28,7 @@ from tests.processes import SLOW
 from tests.unit.files import picture
 from tests.variants import languages, ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 CARD = str(PARTICULARS["citizen2"].id_number)
 NEXT_CARD = str(PARTICULARS["citizen"].id_number)

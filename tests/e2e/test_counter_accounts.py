@@ -18,7 +18,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -29,7 +28,7 @@ from tests.e2e.test_registering import begin, give_codes, give_details, let_it_w
 from tests.processes import wait_until
 from tests.variants import long
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 NAME = "陈晓明"
 NEW = "blauer Regenschirm am Montag"

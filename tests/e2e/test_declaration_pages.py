@@ -9,7 +9,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     press,
     say,
     sign_in_unseen,
@@ -18,7 +17,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 from tests.new_citizens import CITIZENS, replace_citizens
 from tests.variants import also_in_full
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @also_in_full

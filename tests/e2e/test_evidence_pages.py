@@ -10,7 +10,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -20,7 +19,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 from tests.processes import wait_until
 from tests.variants import also_in_full, languages
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 ADDRESS = "思源大道 1 号"
 

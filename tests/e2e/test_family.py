@@ -13,14 +13,13 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     sign_in_unseen,
     visiting,
 )
 from tests.processes import wait_until
 from tests.variants import long
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 CHILD, PARENTS = "citizen", ("officer5", "officer4", "officer3", "clerk2")
 """The user names of the child and of the parents. Staff can be parents, because they are citizens in their own matters.

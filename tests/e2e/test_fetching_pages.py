@@ -11,14 +11,13 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     visiting,
 )
 from tests.variants import languages
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 NUMBER = "Z510000001"
 BIRTH = BIRTHS[NUMBER]

@@ -23,7 +23,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -35,7 +34,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 from tests.processes import SLOW
 from tests.variants import long, ways, without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 MOST_TYPED = 3
 """The most fields that a known person may have to fill in: where they come from, since when they are here, and who

@@ -18,7 +18,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     words_of,
 )
@@ -26,7 +25,7 @@ from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.variants import ways, with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 APPROVING = "button[name=next][value=accept_and_approve]"
 GRANTED = "[name='granted.credit_code']"

@@ -8,13 +8,12 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     sign_in_unseen,
     visiting,
 )
 from tests.variants import long, ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 SMALL = {"width": 320, "height": 640}
 

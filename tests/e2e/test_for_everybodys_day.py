@@ -13,7 +13,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     begin,
     browser,
     follow,
-    needs_chromium,
     press,
     sign_in,
     sign_in_unseen,
@@ -25,7 +24,7 @@ from tests.e2e.test_registering import give_codes
 from tests.processes import wait_until
 from tests.sent_mails import mails
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 say, chinese = CATALOGUES["en"], CATALOGUES["zh-Hans"]
 
 CHILD, MOTHER = "citizen", "citizen2"

@@ -11,7 +11,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     begin,
     browser,
-    needs_chromium,
     press,
     say,
     sign_in_unseen,
@@ -19,7 +18,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 )
 from tests.variants import long, with_and_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 FINGER = 44
 FOR_EVERYBODY = ("/", "/login", "/register", "/recover", "/progress", "/items/residence-permit")

@@ -14,13 +14,12 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     visiting,
 )
 from tests.variants import ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 ITEM, OFFICER = "medical-reimbursement", "officer2"
 PAPERS = ("insurance-identity", "invoices", "itemised-bill", "diagnosis")

@@ -15,7 +15,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     browser,
     fill_in,
     follow,
-    needs_chromium,
     open_answers,
     open_signed_in,
     press,
@@ -26,7 +25,7 @@ from tests.e2e.test_registering import begin as begin_registration
 from tests.e2e.test_registering import give_codes, new_number
 from tests.variants import ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 BIRTH, PARENTS = "birth", 2
 """A service item, and the number of its page with the questions about the parents."""

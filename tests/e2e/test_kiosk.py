@@ -31,7 +31,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     press,
     say,
     speak,
@@ -41,7 +40,7 @@ from tests.kiosks import UPRIGHT, WIDE, require_accessible
 from tests.processes import SLOW, wait_until
 from tests.variants import languages, long, with_and_without_scripts, with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 NO_CONTENT = 204
 

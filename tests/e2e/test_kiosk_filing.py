@@ -21,7 +21,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     visiting,
     words_of,
 )
@@ -30,7 +29,7 @@ from tests.processes import SLOW
 from tests.unit.files import PDF
 from tests.variants import languages, ways_with_and_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 ITEM = "elderly-card"
 ADDRESS = "四川省广安市广安区北街5号"

@@ -13,7 +13,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     require_for_everybody,
     sign_in_unseen,
@@ -23,7 +22,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 from tests.people import People
 from tests.variants import ways, ways_with_and_without_scripts, with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 OFFICER = "officer2"
 ITEM = "sole-trader"

@@ -12,7 +12,6 @@ from tests.e2e.test_pages import (
     browser,
     expect_history,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -24,7 +23,6 @@ from tests.processes import wait_until
 
 __all__ = ("base", "browser", "phone")
 
-pytestmark = needs_chromium
 
 CARD, CHILD = "newborn-social-card", "林安安"
 CITIZEN, CLERK, OFFICER = "citizen2", "clerk", "officer4"

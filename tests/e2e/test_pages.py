@@ -15,7 +15,7 @@ from cli.demo import ITEM, PASSWORD
 from gateway.languages import CATALOGUES, LANGUAGES, Catalogue
 from tests import accessibility
 from tests.accessibility import NARROW, PHONE, WIDE, require_fitting, require_for_everybody  # noqa: F401 (for others)
-from tests.browsers import CHROMIUM, SHARED
+from tests.browsers import SHARED
 from tests.debian_servers import free_port
 from tests.e2e.test_sign_in import RP_TEST, authorization_url
 from tests.page_client import browsing, send_password, text_of
@@ -27,8 +27,6 @@ QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like G
 """The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
 once: `test_first_moment.py` has browsers for which a page must be visible first."""
 
-needs_chromium = pytest.mark.skipif(not CHROMIUM.exists(), reason=f"there is no {CHROMIUM}")
-pytestmark = needs_chromium
 say = CATALOGUES["en"]
 
 

@@ -14,7 +14,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     require_for_everybody,
     visiting,
@@ -23,7 +22,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 from tests.e2e.test_worklist import working
 from tests.variants import long, ways, ways_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 HALF_A_SCREEN, PHONE = {"width": 960, "height": 900}, {"width": 390, "height": 844}
 

@@ -14,7 +14,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     browser,
     expect_history,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     require_for_everybody,
@@ -26,7 +25,7 @@ from tests.page_client import browsing, send_password
 from tests.processes import wait_until
 from tests.variants import languages
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def test_a_phone_lets_a_citizen_in_at_the_kiosk(browser, base):  # noqa: F811

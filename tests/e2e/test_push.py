@@ -10,13 +10,12 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from gateway.languages import CATALOGUES
-from tests.e2e.test_pages import base, browser, needs_chromium, open_signed_in, press, visiting
+from tests.e2e.test_pages import base, browser, open_signed_in, press, visiting
 from tests.processes import wait_until
 from tests.push_service import SETTINGS, PushService
 
 __all__ = ("base", "browser")
 
-pytestmark = needs_chromium
 say = CATALOGUES["en"]
 
 SUBSCRIBE = """

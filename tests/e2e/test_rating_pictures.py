@@ -12,7 +12,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     press,
     say,
     sign_in_unseen,
@@ -21,7 +20,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
 )
 from tests.variants import long, with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 SIZE = (320, 240)
 

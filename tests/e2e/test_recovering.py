@@ -25,7 +25,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     require_for_everybody,
     say,
     sign_in,
@@ -36,7 +35,7 @@ from tests.processes import wait_until
 from tests.sent_mails import mails
 from tests.variants import also_in_full, languages
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 LOST = "the one that I forgot 7"
 

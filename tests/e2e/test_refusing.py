@@ -7,7 +7,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     press,
     require_for_everybody,
     sign_in_unseen,
@@ -16,7 +15,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
 )
 from tests.variants import ways
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 REASON = "The lease ended in March.\nRenew it, then apply again."
 

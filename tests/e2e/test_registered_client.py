@@ -22,11 +22,9 @@ from playwright.sync_api import Page, expect
 from cli.demo import PASSWORD
 from gateway.languages import CATALOGUES
 from services.identity.oauth.client_assertion import TYPE
-from tests.e2e.test_pages import browser, needs_chromium, require_for_everybody, visiting  # noqa: F401 - a fixture
+from tests.e2e.test_pages import browser, require_for_everybody, visiting  # noqa: F401 - a fixture
 from tests.processes import wait_until
 from tests.variants import languages, with_and_without_scripts
-
-pytestmark = needs_chromium
 
 
 class Callback:

@@ -21,7 +21,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     require_for_everybody,
@@ -34,7 +33,7 @@ from tests.id_numbers import new_id_number
 from tests.processes import wait_until
 from tests.variants import languages
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 APP = oidc.Client("app", "http://127.0.0.1:9777/callback")
 ITEM = "medical-reimbursement"

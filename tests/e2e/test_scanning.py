@@ -12,11 +12,11 @@ import pytest
 import segno
 from playwright.sync_api import Browser, Page, expect
 
-from tests.e2e.test_pages import PHONE, base, browser, follow, needs_chromium, press, say, sign_in, visiting
+from tests.e2e.test_pages import PHONE, base, browser, follow, press, say, sign_in, visiting
 
 __all__ = ("base", "browser")
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 CAMERA = """navigator.mediaDevices.getUserMedia = async () => {
     const canvas = Object.assign(document.createElement("canvas"), { width: 640, height: 480 });

@@ -12,7 +12,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     require_for_everybody,
     sign_in_unseen,
     visiting,
@@ -23,7 +22,7 @@ from tests.processes import wait_until
 from tests.unit.files import PDF
 from tests.variants import ways, ways_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def undo(page) -> None:

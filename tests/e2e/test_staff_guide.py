@@ -7,12 +7,11 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     sign_in_unseen,
     visiting,
 )
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(("username", "begins"), [("clerk", "/hall/"), ("supervisor", "/work")])

@@ -11,14 +11,13 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     follow,
-    needs_chromium,
     require_for_everybody,
     speak,
 )
 from tests.e2e.test_worklist import working
 from tests.variants import languages, with_scripts, without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 HERE = "/department/texts"
 

@@ -12,7 +12,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
     fill_in,
-    needs_chromium,
     press,
     sign_in_unseen,
     visiting,
@@ -22,7 +21,7 @@ from tests.e2e.test_registering import new_number
 from tests.processes import wait_until
 from tests.variants import ways, ways_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 REFUND = "medical-reimbursement"
 

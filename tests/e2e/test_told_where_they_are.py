@@ -13,7 +13,6 @@ from tests.e2e.test_pages import (
     PHONE,
     base,  # noqa: F401
     browser,  # noqa: F401
-    needs_chromium,
     open_signed_in,
     visiting,
 )
@@ -21,7 +20,7 @@ from tests.processes import wait_until
 from tests.sent_mails import mails
 from tests.variants import languages, ways_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

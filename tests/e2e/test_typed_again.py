@@ -12,7 +12,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     open_signed_in,
     press,
     say,
@@ -22,7 +21,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
 from tests.unit.files import picture
 from tests.variants import with_and_without_scripts, with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 WORDS = "Die Brücke hat ein Loch 桥上有洞"
 MESSAGE = "/messages/new"

@@ -12,7 +12,6 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     base,
     browser,
     follow,
-    needs_chromium,
     open_answers,
     press,
     say,
@@ -21,7 +20,7 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
 )
 from tests.variants import with_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 APPLY = f"/items/{ITEM}/apply?anew=1"
 WORDS = "Zwanzig Minuten 二十分钟"

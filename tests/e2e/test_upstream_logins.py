@@ -16,12 +16,12 @@ from playwright.sync_api import Browser, Page, expect
 
 from onehall.local.platform import Platform
 from services.identity.demo_logins import WECOM, ZHELIBAN, logins
-from tests.e2e.test_pages import PHONE, QUICK, base, browser, needs_chromium, speak
+from tests.e2e.test_pages import PHONE, QUICK, base, browser, speak
 from tests.processes import wait_until
 
 __all__ = ("base", "browser")
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 IN_APP = f"{QUICK} dtdreamweb/7.8"
 

@@ -11,7 +11,6 @@ from tests.counted_ways import CountedWay
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
-    needs_chromium,
     require_for_everybody,
     words_of,
 )
@@ -19,7 +18,7 @@ from tests.e2e.test_worklist import officers, working  # noqa: F401 - a fixture
 from tests.page_client import browsing
 from tests.variants import ways, ways_without_scripts
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 CASES = 60
 """How many cases are assigned to an officer who falls ill. They do not fit on one page of the worklist."""

@@ -6,13 +6,13 @@ from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
 from tests.e2e.conftest import accessibility_check  # noqa: F401
-from tests.e2e.test_pages import browser, needs_chromium, press, require_for_everybody, say, sign_in, visiting  # noqa: F401
+from tests.e2e.test_pages import browser, press, require_for_everybody, say, sign_in, visiting  # noqa: F401
 from tests.integration.door import open_door
 from tests.integration.identity_driver import PASSWORD
 from tests.integration.test_identity_second_factor import Owner
 from tests.variants import languages
 
-pytestmark = [needs_chromium, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 HERE = "/account/security"
 WAY_IN = "form[data-passkey=get] button"
