@@ -26,7 +26,7 @@ MAX_FLAKY = 5
 NO_RETRY_MARKERS = {"no_retry", "attack"}
 NO_RETRY_PATH = re.compile(r"/chaos/|who_may")
 NO_RETRY_SOURCE = re.compile(
-    r"\bledger\b|\brace\(|Barrier\(|Failpoint\(|\b40[13]\b|FORBIDDEN|UNAUTHORIZED|NotPermitted"
+    r"\bledger\b|Failpoint\(|\brace\(|Barrier\(|ThreadPoolExecutor\(|\b40[13]\b|FORBIDDEN|UNAUTHORIZED|NotPermitted"
 )
 """How a test of exactly-once delivery, of a race or of access rights is recognised. There a rare failure is the bug."""
 

@@ -24,6 +24,8 @@ from contracts.broker_accounts import NAMES, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, a
 from onehall.local.environment import broker_account, broker_password
 from onehall.local.platform import Platform
 
+pytestmark = pytest.mark.no_retry
+
 Act = Callable[[Any], object]
 Case = tuple[str, str, Act]
 """Something that an account does at the broker: the account, a description for the test's name, and the function that

@@ -30,6 +30,8 @@ from services.identity.oauth.tokens import BrokerResource, Issuer, issue_broker_
 from tests.processes import wait_until
 from tests.provider import serving
 
+pytestmark = pytest.mark.no_retry
+
 PROGRAM = Client("program", "Program", scopes=("cases", "events"), department="civil-affairs")
 HOSPITAL = Client("hospital", "Hospital", scopes=("cases", "events"), organisation="city-hospital")
 MINE = topology.subscription_queue("civil-affairs", "warden")

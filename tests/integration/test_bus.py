@@ -22,6 +22,8 @@ from onehall.local.environment import broker_account
 from tests.processes import SLOW, running, wait_until
 from tests.read_only import new_sessions_read_only
 
+pytestmark = pytest.mark.no_retry
+
 # the same settings as in the service of these tests
 DELAYS = (0.1, 0.2)
 QUEUE = replace(topology.service_queue("rating", "cases"), retry_delays=DELAYS)

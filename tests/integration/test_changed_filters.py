@@ -14,7 +14,7 @@ from tests.processes import Failpoint, kill, running, wait_until
 RELAY = ["chassis.relay", "cases"]
 SUBMITTED, ACCEPTED = "case.submitted", "case.accepted"
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.no_retry]
 
 
 @pytest.fixture

@@ -35,6 +35,8 @@ from departments.feed import Feed
 from tests.integration.subscribing import Command, Department, Proxy, Queue, event, numbers, running
 from tests.processes import SLOW, wait_until
 
+pytestmark = pytest.mark.no_retry
+
 
 def test_events_come_in_order_and_leave_the_queue(amqp_uri: str, queue: Queue) -> None:
     queue.put(*(event(number) for number in range(200)))

@@ -17,6 +17,8 @@ from chassis.inbox import Outcome
 from contracts.envelope import Envelope
 from contracts.events import CaseSubmitted
 
+pytestmark = pytest.mark.no_retry
+
 
 def event(subject: str, sequence: int) -> Envelope:
     data = CaseSubmitted(subject, "residence-permit", "civil-affairs", "511602", "confirmation", "somebody")

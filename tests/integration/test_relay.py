@@ -17,6 +17,8 @@ from contracts.events import RatingInvited
 from tests.processes import Failpoint, kill, running, wait_until
 from tests.read_only import all_sessions_read_only
 
+pytestmark = pytest.mark.no_retry
+
 RELAY = ["chassis.relay", "rating"]
 
 

@@ -18,6 +18,8 @@ from contracts.filters import EventFilter
 from tests.integration.subscriptions import Subscription, Writer, messages
 from tests.processes import Failpoint, kill, running, wait_until
 
+pytestmark = pytest.mark.no_retry
+
 RELAY = ["chassis.relay", "cases"]
 
 

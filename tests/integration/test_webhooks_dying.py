@@ -12,6 +12,8 @@ from tests.endpoints import Answer
 from tests.processes import SLOW, Failpoint, kill, running, wait_until
 from tests.webhooks import events, new_case
 
+pytestmark = pytest.mark.no_retry
+
 DISPATCHER = ["chassis.webhooks", "cases"]
 
 
