@@ -404,6 +404,7 @@ open:
   - GET /rate/places/{place}
   - POST /rate/places/{place}
   - GET /login/with/{name}
+  - GET /login/with/{name}/again
   - GET /login/from/{name}
   - GET /account/access-log/{entry}/report
   - GET /account/access-log
