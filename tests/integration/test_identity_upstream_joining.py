@@ -21,6 +21,7 @@ from services.identity.signing_in import by_upstream
 from services.identity.signing_in.browser import Browser
 from services.identity.staff import commands as staff
 from services.identity.staff import offices
+from services.identity.staff import store as staff_store
 from services.identity.staff.office_rules import Rules
 from services.identity.upstreams import store
 from tests.id_numbers import new_id_number
@@ -114,6 +115,27 @@ def test_who_may_be_an_officer_already_is_asked(upstream):
     give_roles_to_group(upstream)
     assert match_of(upstream, upstream.person(name=new_name(), document=None, groups=("2",))) == "staff"
     assert match_of(upstream, upstream.person(name=new_name(), document=None, groups=("9",))) is None
+
+
+def test_an_officer_who_links_their_own_account_has_the_role_at_once(upstream):
+    d = upstream.driver
+    give_roles_to_group(upstream)
+    arrival = upstream.come_back(upstream.person(name=new_name(), document=None, groups=("2",)))["arrival"]
+    d.account = d.register()
+    d.sign_in(d.account)
+    upstream.connect(arrival)
+    with d.database.transaction() as session:
+        assert identity_store.get_account(session, d.account.subject).roles == ("officer",)
+
+
+def test_an_operator_sees_when_somebody_has_signed_in_whose_login_names_no_time(upstream):
+    d = upstream.driver
+    person = upstream.person(name=new_name(), signed_in_at=None)
+    make_new(upstream, upstream.come_back(person)["arrival"])
+    upstream.sign_in(person)
+    d.tokens()
+    with d.database.transaction() as session:
+        assert staff_store.load_shown(session, d.account.subject).last_sign_in == d.now
 
 
 # Joining

@@ -23,6 +23,7 @@ from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, norm
 from services.identity.persons import joining
 from services.identity.recovery import waiting
 from services.identity.signing_in.arrivals import document_of, take_arrival
+from services.identity.staff.offices import take_post
 from services.identity.text import is_name, is_same_name
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store
@@ -79,7 +80,7 @@ def has_address(tx: Transaction, subject: str) -> bool:
 
 def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
     """Link the account that is signed in with this browser session, because the person has said that it is theirs.
-    Return the page `next` to which they wanted to go.
+    Give it the roles of the person's groups there. Return the page `next` to which they wanted to go.
 
     They must have just signed in, with all their factors. Raise the errors of `require_fresh_owner`, and `SessionEnded`
     if they took too long. Raise `InvalidInput` if the account belongs to somebody else, as the two ID numbers say, or
@@ -106,6 +107,7 @@ def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
         _confirm(tx, account, document, person.name, _level_of(tx, answer))
         if person.has_shown_face:
             joining.follow(tx, document, account.subject)
+    take_post(tx, answer.upstream, person, account.subject)
     return {"next": arrived.next}
 
 

@@ -111,7 +111,8 @@ def load_shown(session: Session, subject: str) -> Any:
     """Return the data of one account that an operator may see, such as roles, open sessions and the last sign-in."""
     browser, family = tables.browser_sessions, tables.token_families
     open_sessions = select(func.count()).where(browser.c.subject == subject).scalar_subquery()
-    last = select(func.max(family.c.signed_in_at)).where(family.c.subject == subject).scalar_subquery()
+    # not `signed_in_at`, which is backdated if an upstream does not say when the person has signed in there
+    last = select(func.max(family.c.created_at)).where(family.c.subject == subject).scalar_subquery()
     return session.execute(
         select(
             *(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, _ACCOUNT.assurance, *_POST),
