@@ -189,7 +189,8 @@ def resume(username: str) -> None:
     """
     with identity_call().transaction() as tx:
         was_paused = staff.resume(tx, user_name_of(tx.session, username))
-    click.echo(f"the roles of {username} count again" if was_paused else f"no role of {username} is paused")
+    resumed = f"the roles of {username} count again. Until their next external sign-in, nobody notices if they leave"
+    click.echo(resumed if was_paused else f"no role of {username} is paused")
 
 
 @user.command("reset-factors")
