@@ -142,8 +142,8 @@ def test_staff_set_up_a_second_factor_before_they_come_in_and_keep_it(browser, s
         press(page, "form-post.button")
         page.get_by_role("link", name=say("factor.recovery-kept")).click()
         expect_security(page)
-        page.locator("form[action$='/remove'] button").first.click()
-        expect(page.get_by_role("alert")).to_contain_text(say("rule.lastFactor"))
+        expect(page.get_by_text(say("rule.lastFactor"))).to_be_visible()
+        expect(page.locator("form[action$='/remove']")).to_have_count(0)
 
 
 def test_staff_set_up_a_passkey_before_they_come_in(browser, seeded, driver):  # noqa: F811
