@@ -82,7 +82,7 @@ class StoredKey:
 
 
 _NEWEST_FIRST = select(*(tables.signing_keys.c[field.name] for field in fields(StoredKey))).order_by(
-    tables.signing_keys.c.current_from.desc(), tables.signing_keys.c.alg.desc(), tables.signing_keys.c.kid
+    tables.signing_keys.c.current_from.desc(), tables.signing_keys.c.alg, tables.signing_keys.c.kid
 )
 
 
