@@ -4,7 +4,6 @@ client is signed out."""
 from __future__ import annotations
 
 import secrets
-from datetime import timedelta
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -128,7 +127,9 @@ def test_a_race_with_a_revocation_leaves_nothing(driver):
         assert live_tokens(driver, first["access_token"]) == 0
 
 
-STEPS = st.lists(st.tuples(st.integers(0, 5), st.sampled_from([0, 1, 5, 11]), st.booleans()), min_size=1, max_size=12)
+GRACE = int(REFRESH_GRACE.total_seconds())
+PAUSES = st.sampled_from([0, 1, GRACE // 2, GRACE + 1])
+STEPS = st.lists(st.tuples(st.integers(0, 5), PAUSES, st.booleans()), min_size=1, max_size=12)
 
 
 @pytest.mark.slow
@@ -151,7 +152,7 @@ def test_whatever_is_presented_a_family_has_one_live_token_or_has_ended(driver, 
         replies = race(*calls) if twice else [calls[0]()]
         spent_at = used.get(token)
         is_newest = seen.index(token) == len(seen) - 1
-        is_lost = seen.index(token) == len(seen) - 2 and driver.now - spent_at <= timedelta(seconds=10)
+        is_lost = seen.index(token) == len(seen) - 2 and driver.now - spent_at <= REFRESH_GRACE
         alive = alive and (is_newest or is_lost)
         assert [reply.status for reply in replies] == [200 if alive else 400] * len(replies)
         if alive and is_newest:
