@@ -11,6 +11,7 @@ import hypothesis
 import pytest
 import trustme
 
+from chassis import outside
 from onehall.local import broker, database
 from onehall.local.platform import Platform
 from tests import push_service
@@ -58,6 +59,12 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 def pytest_sessionfinish() -> None:
     SHARED.close()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def no_known_outages() -> None:
+    """Forget the outages that earlier modules have caused. A process remembers the state of everything outside it."""
+    outside._seen.update(dict.fromkeys(outside._seen))
 
 
 @pytest.fixture(scope="session")
