@@ -253,7 +253,7 @@ async def accept_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa
     if not await _has_seen(page):
         return RedirectResponse(with_next(ARRIVED, next), 303)
     previous, device = page.cookies.read(page.request, SESSION), page.cookies.read(page.request, DEVICE)
-    choice: dict[str, Any] = {"wants_new": True} if text_in(await page.form(), "account") == "new" else {}
+    choice: dict[str, Any] = {"wants_new": True} if text_in(await page.form(), "despite") == "match" else {}
     try:
         session = await page.rpc.call(
             identity.accept_arrival, _arrival(page), page.say.language, previous, page.browser, device, **choice

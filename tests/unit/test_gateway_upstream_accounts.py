@@ -114,7 +114,7 @@ def test_the_existing_account_comes_before_a_new_one(why: str, match: str) -> No
     page = door.get("/login/arrived", headers=EN).text
     assert unquote(link(page, "Sign in to my account")).endswith("/account/security/upstream?login=city")
     assert page.index("Sign in to my account") < page.index("Continue with a new account")
-    door.post("/login/arrived", data=dict(re.findall(r'name="(seen|account)" value="(\w+)"', page)), headers=FORM)
+    door.post("/login/arrived", data=dict(re.findall(r'name="(seen|despite)" value="(\w+)"', page)), headers=FORM)
     assert rpc.of("identity.accept_arrival")[0][-1] == {"wants_new": True}
 
 
