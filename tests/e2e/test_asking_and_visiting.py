@@ -32,6 +32,8 @@ def test_another_department_gives_its_opinion_on_a_case(browser, base, people, l
         visiting(browser, base, language, scripts=scripts) as expert,
         visiting(browser, base, language, scripts=scripts) as officer,
     ):
+        # a department can be asked once one of its officers has come to work
+        open_signed_in(expert, "/work", EXPERT)
         open_signed_in(officer, f"/cases/{number}", OFFICER)
         follow(officer.locator(f"a[href='/cases/{number}/opinions']"))
         officer.locator("#to").select_option("market-regulation")
@@ -43,7 +45,7 @@ def test_another_department_gives_its_opinion_on_a_case(browser, base, people, l
         follow(officer.locator("main form button").last)
         expect(officer.locator("#opinions")).to_contain_text(QUESTION)
 
-        open_signed_in(expert, "/work", EXPERT)
+        expert.goto("/work")
         follow(expert.locator("a[href='/work?shown=opinions']"))
         if scripts:
             require_for_everybody(expert, language)
