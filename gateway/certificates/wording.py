@@ -39,7 +39,7 @@ def said(printed: dict[str, Any], say: Catalogue, base_url: str, photo: str | No
         "parts": _parts(printed, say) if is_decision else [],
         "issuer": say("result.issued-by", department=department),
         "issued": say("result.issued-on", day=say.day(printed["issued_on"])),
-        "valid": None if is_decision else validity(printed, say),
+        "valid": None if is_decision else _validity(printed, say),
         "verify": say("result.verify-at"),
         "address": address,
         "shown-address": f"{base_url}/verify",
@@ -57,7 +57,10 @@ def script_of(say: Catalogue) -> dict[str, Any]:
     return {"lang": lang, "region": region, "fonts": [f"Noto Sans {script}" for script in _FONTS[say.language]]}
 
 
-def validity(printed: dict[str, Any], say: Catalogue) -> str:
+def _validity(printed: dict[str, Any], say: Catalogue) -> str | None:
+    # during an upgrade, the previous release of `cases` does not send this key
+    if not printed.get("has_validity", True):
+        return None
     until = printed["valid_until"]
     return say("result.valid-until", day=say.day(until)) if until else say("result.valid-always")
 

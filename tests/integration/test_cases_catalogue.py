@@ -423,3 +423,17 @@ def test_checking_says_what_publishing_would(run, publish, item, tmp_path):
         assert code == 2
         assert words in errors
     assert run("publish", path)[0] == 2
+
+
+def test_granted_fields_keep_the_order_of_the_file(cases_database):
+    item = copy.deepcopy(files.shipped().get("sole-trader").description) | {"code": f"licence-{uuid.uuid4().hex[:8]}"}
+    (field,) = item["result"]["granted"]["properties"].values()
+    # `jsonb` puts short keys first
+    names = ["licence_number", "scope", "credit_code", "area"]
+    item["result"]["granted"]["properties"] = dict.fromkeys(names, field)
+    with cases_database.transaction() as session:
+        store.add_versions(session, [(item, publishing.digest(item))], publishing.FILE, NOW)
+        version = item["code"], item["version"]
+        for loaded in (store.load_version(session, *version), *store.load_versions(session, [version])):
+            assert list(loaded["result"]["granted"]["properties"]) == names
+            assert loaded == item

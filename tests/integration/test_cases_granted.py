@@ -266,3 +266,21 @@ def test_a_renewal_loses_no_day_although_it_replaces_nothing(cases_database):
     draft = office.do(office.citizen, renewing.renew_certificate, f"{first}-1", None, at=in_time)["draft"]
     assert last_day(in_time, draft, trade_name="改了名的店") == "2028-03-02"
     assert office.read(first)["status"] == "valid"
+
+
+def test_a_result_has_official_labels_where_the_form_asks_in_everyday_words(office):
+    labels = {"trade_name": {"zh-Hans": "字号"}}
+    office.catalogue = changed(LICENCE, labels=labels)
+    number = office.accepted(LICENCE)
+    office.act(number, "refuse")
+    printed = office.do(office.citizen, downloads.download_result, KEYS, number, "zh-Hans", None)
+    assert [each["title"]["zh-Hans"] for each in printed["fields"][:2]] == ["经营者姓名", "字号"]
+
+
+@pytest.mark.parametrize(
+    ("result", "has_validity"),
+    [({}, False), ({"form": "record"}, False), ({"valid_months": 6}, True), ({"form": "certificate"}, True)],
+)
+def test_a_statement_of_a_payment_says_nothing_of_its_validity(office, result, has_validity):
+    office.catalogue = changed(REFUND, **result)
+    assert office.read(office.approved(amount="1"))["has_validity"] is has_validity

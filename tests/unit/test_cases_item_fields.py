@@ -9,6 +9,8 @@ import pytest
 
 from services.cases.catalogue import schema
 from services.cases.catalogue.files import shipped
+from services.cases.catalogue.result_fields import label_of
+from services.cases.catalogue.rewording import rules_of
 
 ITEM = shipped().get("birth-registration").description
 SIGNPOST = {
@@ -176,3 +178,18 @@ def test_an_answer_is_proved_by_a_document_of_the_item() -> None:
     assert places_of(changed(permit, "form.properties.ground.x-shown-by", "photo")) == []
     place = "form.properties.ground.x-shown-by"
     assert places_of(changed(permit, place, "nothing")) == [f"$.{place}"]
+
+
+def test_a_label_belongs_to_a_row_of_the_result_and_changes_no_rule() -> None:
+    labelled = changed(ITEM, "result.labels", {"child_name": ITEM["name"]})
+    assert schema.faults_of(labelled) == []
+    assert rules_of(labelled) == rules_of(ITEM)
+    for labels in ({"nothing": ITEM["name"]}, {"child_name": {"zh-Hans": "姓名"}}):
+        (fault,) = schema.faults_of(changed(ITEM, "result.labels", labels))
+        assert fault.place.startswith("$.result.labels")
+
+
+def test_the_shipped_residence_permit_has_official_labels() -> None:
+    permit = shipped().get("residence-permit").description
+    labels = [label_of(permit, name)["zh-Hans"] for name in permit["result"]["fields"]]
+    assert labels == ["姓名", "证件类型", "证件号码", "户籍地址", "居住地址", "居住起始日期"]

@@ -183,6 +183,8 @@ properties:
       renewable_days_before_end: {type: integer, minimum: 1, maximum: 366}
       # which answers of the form it states; the first one names whom it is about
       fields: {type: array, minItems: 1, maxItems: 30, uniqueItems: true, items: {type: string}}
+      # the official names of what it states, where the form asks in everyday words
+      labels: {type: object, minProperties: 1, maxProperties: 60, additionalProperties: {$ref: "#/$defs/languages"}}
       # the document whose picture it shows, as a card shows its holder
       photo: {$ref: "#/$defs/code"}
       # of these: a newer certificate takes the place of the holder's earlier ones that state the same there. Without

@@ -29,6 +29,12 @@ def known_in(description: Mapping[str, Any]) -> Fields:
     return {**description.get("form", {}).get("properties", {}), **granted_in(description)}
 
 
+def label_of(description: Mapping[str, Any], name: str) -> dict[str, str]:
+    """Return what a result calls a field: its official label, or else its title in the form."""
+    label: dict[str, str] | None = description.get("result", {}).get("labels", {}).get(name)
+    return label or known_in(description)[name]["x-title"]
+
+
 def stated_in(description: Mapping[str, Any]) -> Fields:
     """Return the fields that a result has today, in its order."""
     known, granted = known_in(description), granted_in(description)

@@ -27,8 +27,8 @@ _CHANGES_NO_FORM: Final = (
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,
 or are for staff."""
 
-_OF_THE_DECISION: Final = ("granted", "complete")
-"""Parts of `result` that only concern who decides."""
+_OF_THE_DECISION: Final = ("granted", "complete", "labels")
+"""Parts of `result` that only concern who decides, or the wording of the document."""
 
 
 def rules_of(description: Mapping[str, Any]) -> dict[str, Any]:

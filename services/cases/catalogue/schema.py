@@ -117,6 +117,9 @@ def _faults_of_result(description: dict[str, Any]) -> Iterator[tuple[str, Said]]
     for name in description.get("result", {}).get("fields", ()):
         if name not in description["form"]["properties"]:
             yield "$.result.fields", say("result-field", field=name)
+    stated = {*description.get("result", {}).get("fields", ()), *granted_in(description)} - {VALID_UNTIL}
+    for name in description.get("result", {}).get("labels", {}).keys() - stated:
+        yield "$.result.labels", say("result-label", field=name)
     photo = description.get("result", {}).get("photo")
     accepted = {each["code"]: set(each.get("accept", DEFAULT_TYPES)) for each in description.get("documents", ())}
     if photo is not None and not accepted.get(photo, {""}) <= set(PICTURES):

@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.database import Session
+from services.cases.catalogue.result_fields import granted_in
 
 _REVISION = text("SELECT revision FROM catalogue_revision")
 _LOCK = text("SELECT revision FROM catalogue_revision FOR UPDATE")
@@ -27,6 +28,7 @@ _VERSION = text("SELECT content FROM item_versions WHERE code = :code AND versio
 _SYSTEMS = text(
     "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
 )
+_ORDER = "order"
 _AT_ONCE = 5_000
 """The number of rows in one statement. A round trip for each row would take longer than the rest of the import."""
 
@@ -95,17 +97,33 @@ def load_versions(session: Session, wanted: Sequence[tuple[str, int]]) -> list[d
     if not wanted:
         return []
     rows = json.dumps([{"code": code, "version": version} for code, version in wanted])
-    return list(session.execute(_CONTENTS, {"wanted": rows}).scalars())
+    return [_loaded(content) for content in session.execute(_CONTENTS, {"wanted": rows}).scalars()]
 
 
 def load_version(session: Session, code: str, version: int) -> dict[str, Any] | None:
     content: dict[str, Any] | None = session.execute(_VERSION, {"code": code, "version": version}).scalar_one_or_none()
-    return content
+    return None if content is None else _loaded(content)
 
 
 def add_versions(session: Session, rows: Sequence[tuple[dict[str, Any], bytes]], origin: str, at: datetime) -> None:
     """Save new versions with their digests, and publish them."""
     for begin in range(0, len(rows), _AT_ONCE):
         some = rows[begin : begin + _AT_ONCE]
-        new = json.dumps([{"content": content, "digest": digest.hex()} for content, digest in some], ensure_ascii=False)
-        session.execute(_ADD, {"rows": new, "origin": origin, "at": at})
+        new = [{"content": _stored(content), "digest": digest.hex()} for content, digest in some]
+        session.execute(_ADD, {"rows": json.dumps(new, ensure_ascii=False), "origin": origin, "at": at})
+
+
+def _stored(content: dict[str, Any]) -> dict[str, Any]:
+    """Return the content with a list of its granted fields, because `jsonb` does not keep the order of keys."""
+    names = list(granted_in(content))
+    if len(names) < 2:
+        return content
+    return content | {"result": content["result"] | {"granted": content["result"]["granted"] | {_ORDER: names}}}
+
+
+def _loaded(content: dict[str, Any]) -> dict[str, Any]:
+    """Undo `_stored`. Versions that release 0.4 has published have no such list, and stay in the database's order."""
+    granted = content.get("result", {}).get("granted", {})
+    if _ORDER in granted:
+        granted["properties"] = {name: granted["properties"][name] for name in granted.pop(_ORDER)}
+    return content

@@ -48,6 +48,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "表單沒有欄位 {field}",
         "the form has no field {field}",
     ),
+    "result-label": (
+        "办理结果不载明 {field}：请把它加入 result.fields，或者删除这个名称",
+        "辦理結果不載明 {field}：請把它加入 result.fields，或者刪除這個名稱",
+        "the result has no row {field}: add it to result.fields, or remove its label",
+    ),
     "granted-required": (
         "{field} 不是审批时填写的字段",
         "{field} 不是審批時填寫的欄位",

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from services.cases.catalogue.model import ServiceItem
-from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in
+from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in, label_of
 from services.cases.cross_region.contacts import contacts_of_case
 from services.cases.cross_region.issuers import Issuer
 from services.cases.cross_region.places import Places
@@ -81,7 +81,7 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
     return [
         {
             "name": name,
-            "title": known[name]["x-title"],
+            "title": label_of(item.description, name),
             "value": value,
             "format": known[name].get("format"),
             "labels": known[name].get("x-labels", {}),
@@ -146,9 +146,18 @@ def _public(result: Result, item: ServiceItem, day: date, issuer: Issuer) -> dic
         "department_name": issuer.name or {},
         "issued_on": result.issued_on.isoformat(),
         "valid_until": result.valid_until.isoformat() if result.valid_until else None,
+        "has_validity": _has_validity(result, item),
         "status": result.status_on(day),
         "ended_at": _time(result.ended_at),
     }
+
+
+def _has_validity(result: Result, item: ServiceItem) -> bool:
+    """Return whether the result says how long it is valid. A statement of a payment or an entry in a register states
+    what has happened, so it is not "valid indefinitely"."""
+    if result.form != domain.CERTIFICATE:
+        return False
+    return result.valid_until is not None or item.description["result"]["form"] not in ("payment", "record")
 
 
 def _name(result: Result, item: ServiceItem) -> dict[str, str]:

@@ -1,5 +1,5 @@
 code: medical-reimbursement
-version: 15
+version: 16
 online: true
 name: {zh-Hans: 医疗费用手工（零星）报销, zh-Hant: 醫療費用手工（零星）報銷, en: Refund of medical costs}
 summary:
@@ -115,6 +115,10 @@ result:
   form: payment
   electronic: true
   fields: [insured_name, id_document, id_number, hospital, treated_on, discharged_on, total_amount, invoice_number]
+  labels:
+    treated_on: {zh-Hans: 就诊（入院）日期, zh-Hant: 就診（入院）日期, en: Date of treatment or admission}
+    discharged_on: {zh-Hans: 出院日期, zh-Hant: 出院日期, en: Date of discharge}
+    hospital: {zh-Hans: 医疗机构名称, zh-Hant: 醫療機構名稱, en: Medical institution}
   granted:
     required: [amount]
     properties:

@@ -1,5 +1,5 @@
 code: newborn-insurance
-version: 14
+version: 15
 online: true
 name: {zh-Hans: 新生儿参加居民基本医疗保险, zh-Hant: 新生兒參加居民基本醫療保險, en: Medical insurance for a newborn}
 summary:
@@ -92,6 +92,9 @@ result:
   form: record
   electronic: true
   fields: [insured_name, insured_birth_date]
+  labels:
+    insured_name: {zh-Hans: 参保人姓名, zh-Hant: 參保人姓名, en: Name of the insured person}
+    insured_birth_date: {zh-Hans: 出生日期, zh-Hant: 出生日期, en: Date of birth}
 channels: [hall, web, app]
 counts_once:
   - answers: [birth_certificate_number]

@@ -1,5 +1,5 @@
 code: newborn-social-card
-version: 13
+version: 14
 online: true
 name: {zh-Hans: 新生儿社保卡申领, zh-Hant: 新生兒社保卡申領, en: Social security card for a newborn}
 summary:
@@ -77,6 +77,9 @@ result:
   form: certificate
   electronic: false
   fields: [holder_name, holder_birth_date]
+  labels:
+    holder_name: {zh-Hans: 持卡人姓名, zh-Hant: 持卡人姓名, en: Name of the cardholder}
+    holder_birth_date: {zh-Hans: 出生日期, zh-Hant: 出生日期, en: Date of birth}
 channels: [hall, web, app]
 counts_once:
   - answers: [holder_name, holder_birth_date]

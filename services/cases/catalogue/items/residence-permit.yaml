@@ -1,5 +1,5 @@
 code: residence-permit
-version: 18
+version: 19
 online: true
 official_code: 512B0011200070-511602000000-000-11511300008778693M-1-00
 name: {zh-Hans: 居住证申领, zh-Hant: 居住證申領, en: Residence permit}
@@ -112,6 +112,10 @@ result:
   form: certificate
   electronic: true
   fields: [full_name, id_document, id_number, registered_address, current_address, lived_here_since]
+  labels:
+    registered_address: {zh-Hans: 户籍地址, zh-Hant: 戶籍地址, en: Registered domicile}
+    current_address: {zh-Hans: 居住地址, zh-Hant: 居住地址, en: Residential address}
+    lived_here_since: {zh-Hans: 居住起始日期, zh-Hant: 居住起始日期, en: Resident since}
   photo: photo
   replaces_by: [id_number]
   valid_months: 12

@@ -1,5 +1,5 @@
 code: sole-trader
-version: 15
+version: 16
 online: true
 official_code: 511A0074300005-511602000000-000-115113016823646795-1-00
 name: {zh-Hans: 个体工商户设立登记, zh-Hant: 個體工商戶設立登記, en: Registration of a sole trader}
@@ -103,6 +103,12 @@ result:
   form: certificate
   electronic: true
   fields: [operator_name, trade_name, composition, business_scope, premises_address, capital]
+  labels:
+    operator_name: {zh-Hans: 经营者, zh-Hant: 經營者, en: Proprietor}
+    trade_name: {zh-Hans: 名称, zh-Hant: 名稱, en: Business name}
+    composition: {zh-Hans: 组成形式, zh-Hant: 組成形式, en: Form of operation}
+    business_scope: {zh-Hans: 经营范围, zh-Hant: 經營範圍, en: Scope of business}
+    premises_address: {zh-Hans: 经营场所, zh-Hant: 經營場所, en: Place of business}
   granted:
     required: [credit_code]
     properties:
