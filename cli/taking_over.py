@@ -28,7 +28,7 @@ from services.cases.catalogue import live
 from services.cases.catalogue.model import Catalogue
 from services.cases.seals import seals_of
 from services.cases.taking_over import columns as explained
-from services.cases.taking_over import commands, files
+from services.cases.taking_over import commands, contacts, files
 from services.cases.taking_over.columns import BrokenColumns, Columns
 from services.cases.taking_over.commands import AT_ONCE, Pair
 from services.cases.taking_over.files import Fault
@@ -137,7 +137,11 @@ class _Run:
         waiting = iter(cases)
         while batch := list(islice(waiting, AT_ONCE)):
             with self.database.transaction() as session:
-                prepared = commands.prepare(within(session, self.catalogue, self.now), batch)
+                tx = within(session, self.catalogue, self.now)
+                prepared = commands.prepare(tx, batch)
+                if not self.is_dry:
+                    # so a repeated run adds or corrects the addresses of cases that are here already
+                    contacts.keep(tx, batch, prepared.known)
             self.report.faults += prepared.faults
             self.report.known += len(prepared.known)
             self.report.gaps.update(prepared.gaps)

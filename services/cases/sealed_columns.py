@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from sqlalchemy import LargeBinary, column, table
+from sqlalchemy import LargeBinary, Text, column, table
 from sqlalchemy.dialects.postgresql import UUID
 
 from chassis.resealing import SealedColumn
@@ -30,6 +30,7 @@ _FILES = table(
 )
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
+_ADDRESSES = table("case_addresses", column("number", Text), column("content", LargeBinary))
 
 OF_WEBHOOK_KEY: Final = (
     SealedColumn(_WEBHOOKS, "secret", "subscription", PURPOSE),
@@ -45,6 +46,7 @@ OF_CASES_KEY: Final = (
     SealedColumn(_FILES, "metadata", "id", seals.FILES, place=_by_id, is_lasting=False),
     SealedColumn(_EVIDENCE, "content", "id", seals.EVIDENCE, place=_by_id),
     SealedColumn(_RESULTS, "content", "id", seals.RESULTS, place=_by_id),
+    SealedColumn(_ADDRESSES, "content", "number", seals.ADDRESSES, place=_by_id),
     SealedColumn(evidence_checks, "reason", "id", seals.EVIDENCE, place=_by_id),
     # needed only until the register has answered
     SealedColumn(registry_questions, "keys", "id", seals.QUESTIONS, place=_by_id, is_lasting=False),

@@ -14,6 +14,7 @@ DRAFTS: Final = "onehall.cases.drafts"
 FILES: Final = "onehall.cases.files"
 RESULTS: Final = "onehall.cases.results"
 EVIDENCE: Final = "onehall.cases.evidence"
+ADDRESSES: Final = "onehall.cases.addresses"
 QUESTIONS: Final = "onehall.cases.registry-questions"
 """These constants are the purposes of seals. What is sealed for one purpose can only be unsealed for the same
 purpose."""
@@ -49,6 +50,7 @@ class Seals:
     files: Seal
     results: Seal
     evidence: Seal
+    addresses: Seal
     questions: Seal
     """The seal for questions to registers of evidence."""
     answers: AnswerHashes
@@ -62,6 +64,7 @@ def seals_of(key: str, other_key: str | None = None) -> Seals:
         files=Seal(key, FILES, other_key),
         results=Seal(key, RESULTS, other_key),
         evidence=Seal(key, EVIDENCE, other_key),
+        addresses=Seal(key, ADDRESSES, other_key),
         questions=Seal(key, QUESTIONS, other_key),
         answers=AnswerHashes(key, other_key),
     )

@@ -241,6 +241,8 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
             ),
             {"id": result, "now": NOW, "content": content},
         )
+        address = seal_by(seals.ADDRESSES, COOKIE_KEY).close(b"{}", result.encode())
+        session.execute(text("INSERT INTO case_addresses VALUES (:id, :content)"), {"id": result, "content": address})
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)
         evidence.insert(session, fetched)
         evidence.save_content(session, seal_by(seals.EVIDENCE, COOKIE_KEY), fetched.id, Content())

@@ -134,6 +134,11 @@ CREATE TABLE calendar_in_force (
     CONSTRAINT calendar_in_force_id_check CHECK (id)
 );
 
+CREATE TABLE case_addresses (
+    number text NOT NULL,
+    content bytea NOT NULL
+);
+
 CREATE TABLE case_figures (
     department text NOT NULL,
     month date NOT NULL,
@@ -259,6 +264,7 @@ CREATE TABLE cases (
     partner text,
     advisers text,
     appointment_on date,
+    reach text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1021,7 +1027,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0078');
+INSERT INTO alembic_version VALUES ('0079');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1058,6 +1064,9 @@ ALTER TABLE ONLY attachments
 
 ALTER TABLE ONLY calendar_in_force
     ADD CONSTRAINT calendar_in_force_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY case_addresses
+    ADD CONSTRAINT case_addresses_pkey PRIMARY KEY (number);
 
 ALTER TABLE ONLY case_figures_counted
     ADD CONSTRAINT case_figures_counted_pkey PRIMARY KEY (id);
@@ -1353,6 +1362,8 @@ CREATE INDEX cases_passed_on_open ON cases USING btree (handler, due_on, number)
 
 CREATE INDEX cases_tentative ON cases USING btree (number) WHERE is_due_tentative;
 
+CREATE INDEX cases_unreached ON cases USING btree (department) WHERE (reach = ANY (ARRAY['unreached'::text, 'unnamed'::text]));
+
 CREATE INDEX cases_waiting ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text])));
 
 CREATE INDEX changes_at ON changes USING btree (at);
@@ -1491,6 +1502,9 @@ ALTER TABLE ONLY attachments
 
 ALTER TABLE ONLY attachments
     ADD CONSTRAINT attachments_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY case_addresses
+    ADD CONSTRAINT case_addresses_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY case_history
     ADD CONSTRAINT case_history_number_fkey FOREIGN KEY (number) REFERENCES cases(number);

@@ -20,7 +20,7 @@ from services.cases.references.domain import MAX_LENGTH, require_reference
 from services.cases.references.store import Reference
 from services.cases.reminders import commands as reminders
 from services.cases.repeats.commands import count_filed
-from services.cases.taking_over import store
+from services.cases.taking_over import contacts, store
 from services.cases.taking_over.answers import answers_of
 from services.cases.taking_over.files import Fault
 from services.cases.taking_over.former import FormerCase
@@ -132,6 +132,7 @@ def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]
     if saved:
         store.insert_all(tx.session, saved)
     references.add(tx.session, [_reference(each) for each in saved], tx.now)
+    contacts.keep(tx, [each.former for each in saved], [(each.former.number, each.case.number) for each in saved])
     for each in saved:
         case = each.case
         count_filed(tx, case, json.dumps(each.form))

@@ -13,6 +13,7 @@ from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.working_days import Calendar, add_days, count_days, day_of, end_of, start_of
+from contracts import typed
 from contracts.actors import SYSTEM_SUBJECT
 from contracts.events import (
     CaseAccepted,
@@ -26,7 +27,7 @@ from contracts.events import (
 from services.cases.taking_over import values
 from services.cases.taking_over.former import FormerCase, Pause, is_told_elsewhere
 from services.cases.taking_over.papers import in_words, received
-from services.cases.work import clock, states
+from services.cases.work import clock, reach, states
 from services.cases.work.acting import begun
 from services.cases.work.case import Case
 from services.cases.work.clock import Rules
@@ -36,6 +37,7 @@ from services.cases.work.procedure import Procedure
 FORMER_NUMBER: Final = "former_number"
 FORMER_STEP: Final = "former_step"
 _MOST_TEXT: Final = 500
+_PLACEHOLDERS: Final = ("无", "暂无", "不详", "n/a")
 _REASONS: Final = {
     "hearing": ("听证",),
     "inspection": ("检验", "检测", "检疫", "勘", "核查", "踏勘"),
@@ -94,6 +96,7 @@ def take(
         case, late = _passed(case, now, calendar, rules)
         history += late
     else:
+        waiting = _with_missing(waiting, former)
         case = _waiting(case, waiting, calendar, rules, now)
         history.append(_reason_to_wait(waiting, case, gaps))
     history += _steps(former)
@@ -177,11 +180,20 @@ def _overdue(day: date, limit: str) -> Entry:
     return Entry(end_of(day), CaseOverdue.type, SYSTEM_SUBJECT, {"due_on": day.isoformat(), "limit": limit})
 
 
+def _with_missing(pause: Pause, former: FormerCase) -> Pause:
+    """Return the pause with what the list of cases says is missing."""
+    missing = typed.text(str(former.row.values.get("missing", "")))
+    is_named = pause.kind == values.CORRECTING and missing.casefold() not in _PLACEHOLDERS
+    return pause._replace(reason=missing) if is_named and any(map(str.isalnum, missing)) else pause
+
+
 def _waiting(case: Case, pause: Pause, calendar: Calendar, rules: Rules, now: datetime) -> Case:
     if pause.kind != values.CORRECTING:
         return replace(case, status=states.SUSPENDED)
     today = day_of(now)
     case = replace(case, status=states.CORRECTION_REQUESTED, status_before_correction=case.status, asked_at=pause.begin)
+    # nobody knows whether the former system has reached the applicant, or has named this last day
+    case = replace(case, reach=reach.UNREACHED if pause.reason else reach.UNNAMED)
     if pause.until is not None and day_of(pause.until) > today:
         return replace(case, answer_by=add_days(calendar, day_of(pause.until), 0))
     # a day that has passed ended nothing in the former system, so the applicant gets the usual time again

@@ -24,6 +24,9 @@ class Case:
     `answer_by` is the last day for the applicant's answer. If it was counted, it is the last of `answer_days` working
     days after `answer_from`. `joint` is the number of the joint case that it belongs to.
 
+    `reach` says whether the request has reached the applicant (`work.reach`). It is None if a message has, and until
+    something else is known.
+
     `partner` is the organisation that has filed the case for the applicant, if one has. It hears of the case's events.
 
     If the case was filed at the counter `filed_hall` of a region that does not decide it, `papers` says where its
@@ -79,6 +82,7 @@ class Case:
     partner: str | None = None
     advisers: str | None = None
     appointment_on: date | None = None
+    reach: str | None = None
 
     @property
     def is_with_system(self) -> bool:

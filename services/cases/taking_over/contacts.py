@@ -1,0 +1,32 @@
+"""Keeps the phone number and the postal address of the list with each case (`services.cases.addresses`)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from contracts.telephones import telephone
+from services.cases import addresses
+from services.cases.addresses import MAX_PHONE, Addresses
+from services.cases.catalogue.cells import folded, plain_code
+from services.cases.taking_over.former import FormerCase
+from services.cases.transaction import Transaction
+
+
+def keep(tx: Transaction, cases: Sequence[FormerCase], numbers: Iterable[tuple[str, str]]) -> None:
+    """Save the addresses of those `cases` that are in `numbers`: pairs of the former and the new number."""
+    by_number = {former.number: former for former in cases}
+    addresses.save(tx, {number: _addresses_of(by_number[former]) for former, number in numbers})
+
+
+def _addresses_of(former: FormerCase) -> Addresses:
+    values = former.row.values
+    phone = folded(str(values.get("contact_mobile", "")))
+    # a cell with two numbers or a remark is kept as it is, for the officer who calls
+    phone = str(telephone(phone) or telephone(plain_code(phone)) or phone)
+    postal = folded(str(values.get("address", "")))
+    return Addresses(phone[:MAX_PHONE] if _is_filled(phone) else "", postal if _is_filled(postal) else "")
+
+
+def _is_filled(cell: str) -> bool:
+    """Return whether a cell is neither a placeholder, such as 无 or N/A, nor partly hidden by asterisks."""
+    return sum(character.isalnum() for character in cell) > 4 and not {"*", "＊"} & set(cell)
