@@ -495,6 +495,10 @@ $defs:
     properties:
       # the platform fills it with the next number, such as JZ2026-000017: the year may be left out
       x-number: {type: string, maxLength: 60, pattern: "^[^{}]*([{]year[}][^{}]*)?[{]count(:[1-9])?[}][^{}]*$"}
+      # the answer of the form that it may not exceed, as a refund may not exceed the bill
+      x-at-most: {type: string}
+      # no two results of this kind have the same value, as no two businesses have one credit code
+      x-unique: {type: boolean}
       # these are about the applicant and their form
       x-document: false
       x-known: false

@@ -9,6 +9,10 @@ from contracts.typed_forms import asks_for_phone
 
 NUMBER: Final = "x-number"
 """The keyword of a field that the platform fills with the next number. Its value says how numbers look."""
+AT_MOST: Final = "x-at-most"
+"""The keyword of a granted field that names the answer which is its upper limit."""
+UNIQUE: Final = "x-unique"
+"""The keyword of a granted field whose value no other result of the same kind may have."""
 PUBLIC: Final = "x-public"
 """The keyword of a field that everybody sees who verifies a result."""
 VALID_UNTIL: Final = "valid_until"
@@ -22,6 +26,11 @@ def granted_in(description: Mapping[str, Any]) -> Fields:
     """Return the fields that are filled in when a case is approved, each with its JSON Schema."""
     fields: Fields = description.get("result", {}).get("granted", {}).get("properties", {})
     return fields
+
+
+def is_free_entry(field: Mapping[str, Any]) -> bool:
+    """Return whether the field takes a text or a number, as opposed to a choice or a date."""
+    return field["type"] != "boolean" and "enum" not in field and field.get("format") != "date"
 
 
 def known_in(description: Mapping[str, Any]) -> Fields:

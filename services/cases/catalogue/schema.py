@@ -20,9 +20,12 @@ from services.cases.catalogue.cycles import shortest_cycle
 from services.cases.catalogue.faults import Fault
 from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.result_fields import (
+    AT_MOST,
     NUMBER,
+    UNIQUE,
     VALID_UNTIL,
     granted_in,
+    is_free_entry,
     schema_of_granted,
     stated_in,
 )
@@ -149,7 +152,23 @@ def _faults_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, Said]
             yield at, say("no-day", field=name)
         if NUMBER in field and (field["type"] != "string" or "enum" in field):
             yield at, say("granted-number", field=name)
+        yield from _faults_of_restrictions(at, name, field, description["form"]["properties"])
         yield from _faults_of_field(at, name, field, schema)
+
+
+def _faults_of_restrictions(
+    place: str, name: str, field: dict[str, Any], answers: dict[str, Any]
+) -> Iterator[tuple[str, Said]]:
+    if field.get(UNIQUE) and not is_free_entry(field):
+        yield f"{place}.{UNIQUE}", say("granted-unique", field=name)
+    if (limit := field.get(AT_MOST)) is None:
+        return
+    if limit not in answers:
+        yield f"{place}.{AT_MOST}", say("result-field", field=limit)
+        return
+    for compared, schema in ((name, field), (limit, answers[limit])):
+        if not is_free_entry(schema) or (schema["type"] == "string" and "pattern" not in schema):
+            yield f"{place}.{AT_MOST}", say("granted-limit", field=compared)
 
 
 def _faults_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:

@@ -63,6 +63,16 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "表單已有欄位 {field}，請換一個名稱",
         "the form has a field {field} already; use another name",
     ),
+    "granted-limit": (
+        "{field} 不是数字，无法比较；请用整数，或者带 pattern 的文字字段",
+        "{field} 不是數字，無法比較；請用整數，或者帶 pattern 的文字欄位",
+        "{field} is not a number; use an integer, or a text with a pattern",
+    ),
+    "granted-unique": (
+        "{field} 是选项或日期，不能要求唯一",
+        "{field} 是選項或日期，不能要求唯一",
+        "{field} is a choice or a date, so it cannot be unique",
+    ),
     "granted-number": (
         "{field} 由平台编号，只能是没有选项的文字字段",
         "{field} 由平台編號，只能是沒有選項的文字欄位",

@@ -124,6 +124,7 @@ result:
     properties:
       amount:
         x-title: {zh-Hans: 报销金额（元）, zh-Hant: 報銷金額（元）, en: Refunded amount (yuan)}
+        x-at-most: total_amount
         type: string
         pattern: "^[0-9]{1,8}([.][0-9]{1,2})?$"
         maxLength: 11

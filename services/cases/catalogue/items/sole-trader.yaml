@@ -115,6 +115,7 @@ result:
       credit_code:
         x-title: {zh-Hans: 统一社会信用代码, zh-Hant: 統一社會信用代碼, en: Unified social credit code}
         x-public: true
+        x-unique: true
         type: string
         format: credit-code
         maxLength: 18

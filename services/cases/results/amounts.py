@@ -1,0 +1,36 @@
+"""Amounts of money on results. They have one form, with two decimals: 6123.40."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any, Final
+
+from contracts import typed, typed_forms
+from services.cases.catalogue.result_fields import is_free_entry
+
+_IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")
+_TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
+
+
+def is_amount(field: Mapping[str, Any]) -> bool:
+    """Return whether the field is for an amount in yuan. Its Chinese title says so, also in items that are published
+    already."""
+    return is_free_entry(field) and _IN_YUAN.search(field["x-title"].get("zh-Hans", "")) is not None
+
+
+def normalized(field: Mapping[str, Any], value: Any) -> Any:
+    """Return an amount with two decimals and without leading zeros. Other values are returned unchanged, and so is an
+    amount whose field does not accept this form."""
+    plain = typed.amount(value) if isinstance(value, str) and is_amount(field) else None
+    if plain is None or not _TO_THE_FEN.fullmatch(plain):
+        return value
+    amount = f"{Decimal(plain):.2f}"
+    return amount if typed_forms.accepts(field, amount) and len(amount) <= field["maxLength"] else value
+
+
+def number_in(value: object) -> Decimal | None:
+    """Return the number that an answer or a granted value stands for, or None if it is not a number."""
+    plain = typed.amount(str(value))
+    return None if plain is None else Decimal(plain)
