@@ -385,7 +385,7 @@ class JointName(TypedDict):
 
 class Repeat(TypedDict):
     """Another case in which answers are the same that may count only once, such as the number of an invoice. It
-    is open, or was approved and its result is valid."""
+    is open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
 
     number: str
     answers: list[str]
@@ -411,6 +411,8 @@ class Repeat(TypedDict):
         | None
     )
     decision: Literal["approved", "refused"] | None
+    was_approved: NotRequired[bool | None]
+    """whether it was ever approved, also before a reopening"""
     submitted_at: str | None
     valid_until: str | None
 

@@ -216,7 +216,7 @@ class UnusedConsent(BaseModel):
 
 class Repeat(BaseModel):
     """Another case in which answers are the same that may count only once, such as the number of an invoice. It is
-    open, or was approved and its result is valid."""
+    open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
 
     number: str
     answers: list[str] = Field(description="the fields of this case's form that have the same answers there")
@@ -226,6 +226,7 @@ class Repeat(BaseModel):
     item_name: LanguageText | None
     status: CaseStatus | None
     decision: Decision | None
+    was_approved: bool | None = Field(default=None, description="whether it was ever approved, also before a reopening")
     submitted_at: datetime | None
     valid_until: date | None
 

@@ -345,3 +345,23 @@ def test_what_a_filing_costs(city, invoice):
         costs.append((len(statements), statements.trips))
     # one statement more, which is sent together with the next one
     assert costs == [(3, 2), (4, 2)]
+
+
+def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
+    digits = str(secrets.randbelow(10**12) + 10**12)
+    first = city.file(REFUND, invoice_number=f"0{digits}")
+    for spelled in (digits, f"NO0{digits}", f"NO{digits}"):
+        assert first in city.told(city.file(REFUND, invoice_number=spelled))
+    assert repeats.domain.spelled(f"发票号码：№ 00{digits}") == digits
+    assert [repeats.domain.spelled(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
+
+
+@pytest.mark.parametrize("ending", ["withdraw", "refuse"])
+def test_a_payment_still_counts_after_its_case_was_reopened(city, invoice, ending):
+    citizen = Actor(str(uuid.uuid4()), "web")
+    paid = city.file(REFUND, citizen, invoice_number=invoice)
+    city.act(paid, OFFICER, "accept", "approve")
+    city.act(paid, OFFICER, "reopen", note="The sum is wrong.", versions="*")
+    city.act(paid, citizen if ending == "withdraw" else OFFICER, ending, note="It ends here.")
+    (other,) = city.within(OFFICER, queries.get_case, city.file(REFUND, invoice_number=invoice))["repeats"]
+    assert (other["number"], other["was_approved"]) == (paid, True)

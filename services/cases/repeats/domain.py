@@ -4,14 +4,20 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import unicodedata
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-_TEXTS: Final = 2
+_TEXTS: Final = 3
 """The version of `Counted.text`. Raise it whenever this module makes another text of the same answers: older cases are
 then read again."""
+
+_BEFORE_NUMBER: Final = re.compile(
+    r"^(?:[\u4e00-\u9fff]{0,6}?(?:编号|編號|号码|號碼|票号|票號))?(?:number|no|nr)?0*(?=[0-9])"
+)
+"""Matches what people put before a number or leave out: a label such as "No.", and leading zeros."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +46,7 @@ def rule_of(item: Mapping[str, Any]) -> str:
 
 def spelled(answer: object) -> str:
     """Return an answer without what people write differently: upper and lower case, full-width characters, blanks,
-    hyphens and other signs.
+    hyphens and other signs, a label before a number, and its leading zeros.
 
     A number keeps its sign and its point, since 12.5 is not 125."""
     if isinstance(answer, float) and answer.is_integer():
@@ -49,4 +55,10 @@ def spelled(answer: object) -> str:
         return json.dumps(answer, sort_keys=True)
     # `casefold` may undo the first normalisation
     text = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", answer or "").casefold())
-    return "".join(filter(str.isalnum, text))
+    return _BEFORE_NUMBER.sub("", "".join(filter(str.isalnum, text)))
+
+
+def pays_out(item: Mapping[str, Any]) -> bool:
+    """Return whether an approval of this item leads to a payment, which stays made whatever becomes of the case."""
+    form = item.get("result", {}).get("form")
+    return bool(form == "payment" or (form == "decision" and item["kind"] in ("benefit", "award")))

@@ -7,7 +7,7 @@ the other case may be somebody else's.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, Final
 
 from contracts.errors import InvalidInput
 from services.cases import forms
@@ -22,6 +22,8 @@ from services.cases.views import time_view
 from services.cases.work import people, states
 from services.cases.work.case import Case
 from services.cases.work.renewal import is_renewable
+
+MAX_SHOWN: Final = 10
 
 
 def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -73,8 +75,8 @@ def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict
     repeated = {}
     for case in counted:
         others = [each for each in found if _is_other(each.case, case) and each.hashes & known.get(case.number, set())]
-        if views := [_view(tx, each, []) for each in others if not _is_renewable(tx, each)]:
-            repeated[case.number] = views
+        if views := [_view(tx, each, []) for each in others if _counts(tx, each)]:
+            repeated[case.number] = views[:MAX_SHOWN]
     return repeated
 
 
@@ -90,17 +92,19 @@ def _find(
         return []
     views = []
     for found in store.find(tx.session, said, today=filing_day(tx.now), but=but, joint=joint):
-        if not _is_renewable(tx, found):
+        if _counts(tx, found):
             same = [name for each in sorted(found.hashes & said.keys()) for name in said[each]]
             views.append(_view(tx, found, list(dict.fromkeys(same))))
-    return views
+    return views[:MAX_SHOWN]
 
 
-def _is_renewable(tx: Transaction, found: Found) -> bool:
-    if found.valid_until is None:
-        return False
-    declared = tx.item(found.case.item, found.case.item_version).description.get("result", {})
-    return is_renewable(found.valid_until, declared, filing_day(tx.now))
+def _counts(tx: Transaction, found: Found) -> bool:
+    """Return whether staff are warned of a case. A payment counts for good, also if its case was reopened since."""
+    description = tx.item(found.case.item, found.case.item_version).description
+    if found.was_approved and domain.pays_out(description):
+        return True
+    until, declared = found.valid_until, description.get("result", {})
+    return found.is_current and not (until is not None and is_renewable(until, declared, filing_day(tx.now)))
 
 
 def _view(tx: Transaction, found: Found, answers: list[str]) -> dict[str, Any]:
@@ -116,6 +120,7 @@ def _view(tx: Transaction, found: Found, answers: list[str]) -> dict[str, Any]:
         "item_name": tx.catalogue.name_of(case.item) if may_open else None,
         "status": case.status if may_open else None,
         "decision": case.decision if may_open else None,
+        "was_approved": found.was_approved if may_open else None,
         "submitted_at": time_view(case.submitted_at) if may_open else None,
         "valid_until": found.valid_until.isoformat() if may_open and found.valid_until else None,
     }

@@ -17,32 +17,35 @@ from services.cases import store as cases
 from services.cases.work.case import Case
 from services.cases.work.states import OPEN
 
-MOST: Final = 10
 _MOST_NEAR: Final = 50
 """The largest number of cases that are compared. An answer that more cases share is not an identifying number."""
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
-# a case counts while it is open, and after its approval as long as the result is valid; cases that other systems have
-# decided have no result here
+# a case is current while it is open, and after its approval as long as the result is valid; cases that other systems
+# have decided have no result here
 _FIND: Final = Prepared(
     "repeats",
     f"""
-    SELECT c.number, near.hashes, r.valid_until
+    SELECT c.number, near.hashes, r.valid_until, state.is_current, state.was_approved
     FROM (
         SELECT number, hashes FROM counted_answers WHERE hashes && CAST(:hashes AS text[]) LIMIT {_MOST_NEAR}
     ) AS near
     JOIN cases c ON c.number = near.number
     LEFT JOIN results r ON r.number = c.number AND r.status = 'valid'
+    CROSS JOIN LATERAL (
+        SELECT (c.status IN ({_OPEN}) OR c.decision = 'approved' AND (
+            r.valid_until >= CAST(:today AS date) OR r.valid_until IS NULL
+            AND (r.number IS NOT NULL OR NOT EXISTS (SELECT FROM results WHERE number = c.number))
+        )) IS TRUE AS is_current,
+        EXISTS (SELECT FROM case_history WHERE number = c.number AND event = 'case.approved') AS was_approved
+    ) AS state
     WHERE c.number <> ALL (CAST(:but AS text[])) AND (c.joint IS NULL OR c.joint <> ALL (CAST(:joint AS text[])))
         AND (c.idempotency_key IS NULL OR c.idempotency_key <> ALL (CAST(:but AS text[])))
         AND NOT EXISTS (
             SELECT FROM joint_cases WHERE number = c.joint AND idempotency_key = ANY (CAST(:but AS text[]))
         )
-        AND (c.status IN ({_OPEN}) OR c.decision = 'approved' AND (
-            r.valid_until >= CAST(:today AS date) OR r.valid_until IS NULL
-            AND (r.number IS NOT NULL OR NOT EXISTS (SELECT FROM results WHERE number = c.number))
-        ))
-    ORDER BY c.number DESC LIMIT {MOST}
+        AND (state.is_current OR state.was_approved)
+    ORDER BY c.number DESC
     """,  # noqa: S608 - the names are our own
 )
 _LOAD: Final = text("SELECT number, hashes FROM counted_answers WHERE number = ANY (:numbers) AND hashes <> '{}'")
@@ -83,11 +86,14 @@ _SAVE_ALL: Final = text(
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """A case that has some of the `hashes`, and the last valid day of its result."""
+    """A case that has some of the `hashes`, and the last valid day of its result. It `is_current` while it is open or
+    has a valid result."""
 
     case: Case
     hashes: frozenset[str]
     valid_until: date | None
+    is_current: bool
+    was_approved: bool
 
 
 def find(
@@ -99,7 +105,7 @@ def find(
     joint: Sequence[str] = (),
     known: Iterable[Case] = (),
 ) -> list[Found]:
-    """List the newest cases that have one of these hashes, and that are open or have a valid result.
+    """List the cases that have one of these hashes, and that are open or were ever approved, the newest first.
 
     Cases in `but` are left out, by their numbers or by the drafts that they were filed from. So are parts of the joint
     cases in `joint`. Those in `known` are not read again.
@@ -109,7 +115,10 @@ def find(
     # there is rarely any, and reading a row with all columns takes time even if there is none
     found = {case.number: case for case in known}
     found |= cases.load_cases(session, {row.number for row in rows} - found.keys())
-    return [Found(found[row.number], frozenset(row.hashes), row.valid_until) for row in rows]
+    return [
+        Found(found[row.number], frozenset(row.hashes), row.valid_until, row.is_current, row.was_approved)
+        for row in rows
+    ]
 
 
 def load(session: Session, numbers: Collection[str]) -> dict[str, frozenset[str]]:
