@@ -17,6 +17,7 @@ from markupsafe import Markup, escape
 
 from chassis.links import linked
 from contracts.telephones import telephone
+from gateway.fees import fee_in_words
 from gateway.languages import CATALOGUES, Catalogue
 from gateway.limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
 from gateway.masking import mask, mask_within_family
@@ -234,6 +235,7 @@ def _environment(say: Catalogue) -> Environment:
         "whose": whose,
         "event_of": event_of,
         "in_one_line": partial(in_one_line, say=say),
+        "fee_in_words": partial(fee_in_words, say=say),
         "receipt_of": receipt_of,
         "dial": dial,
         "expected_on": expected_on,

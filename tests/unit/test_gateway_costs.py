@@ -107,3 +107,19 @@ def test_a_clerk_reads_the_fee_out() -> None:
     _, door = visiting(**found)
     page = door.get(f"/hall/visit/drafts/{KEY}/form", headers=EN).text
     assert page.index(say("costs.fee", fee="20.50 yuan")) < page.index(say("counter.submit-and-accept"))
+
+
+@pytest.mark.parametrize(
+    ("fee", "words"),
+    [
+        ({"amount": "30", "text": {"en": "Pay within 30 days"}}, "30 yuan. Pay within 30 days"),
+        ({"amount": "20.5", "text": {"en": "In advance"}, "per": "year"}, "20.50 yuan a year. In advance"),
+        ({"amount": "40", "text": {"en": "Instead of 400 yuan"}}, "40 yuan. Instead of 400 yuan"),
+        ({"amount": "1200", "text": {"en": "¥1,200.00 in advance"}}, "¥1,200.00 in advance"),
+    ],
+)
+def test_the_amount_of_a_fee_is_shown_once(fee: dict[str, Any], words: str) -> None:
+    assert costs_of(part(fee)).lines == [("card", words)]
+    item = shipped().get("sole-trader").description | {"fee": fee}
+    _, door = signed_in({"cases.get_item": item})
+    assert f"<dd>{words}</dd>" in door.get("/items/sole-trader", headers=EN).text

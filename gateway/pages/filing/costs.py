@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from gateway.fees import amount_in_words, fee_in_words
 from gateway.languages import Catalogue
 from gateway.pages.page import text_in
 
@@ -68,8 +69,7 @@ def _is_free(fee: Mapping[str, Any] | None) -> bool:
 
 
 def _in_words(fee: Mapping[str, Any] | None, say: Catalogue) -> str:
-    # the fee of an older item is a text only
-    return say.pick(fee.get("text", fee)) if fee else say("costs.unknown")
+    return fee_in_words(fee, say) if fee else say("costs.unknown")
 
 
 def _sum(fees: Sequence[Mapping[str, Any] | None], say: Catalogue) -> str:
@@ -83,9 +83,5 @@ def _sum(fees: Sequence[Mapping[str, Any] | None], say: Catalogue) -> str:
             sums[fee["per"]] = sums.get(fee["per"], Decimal(0)) + Decimal(fee["amount"])
     if not sums:
         return ""
-    texts = [say(f"costs.per-{per}", amount=_plain(amount)) for per, amount in sums.items()]
+    texts = [amount_in_words(amount, per, say) for per, amount in sums.items()]
     return say("list.comma").join([*texts, *([say("costs.and-unknown")] if None in fees else [])])
-
-
-def _plain(amount: Decimal) -> str:
-    return f"{amount:.2f}".removesuffix(".00")
