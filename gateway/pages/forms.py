@@ -120,6 +120,17 @@ class FilledForm:
             )
         )
 
+    def also_doubting(self, doubts: Mapping[str, tuple[str, str]]) -> FilledForm:
+        """Return the form with more doubts, which the answers alone do not show, in the form of `doubts_in`."""
+
+        def doubted(field: Field) -> Field:
+            if field.name not in doubts:
+                return field
+            doubt, mark = doubts[field.name]
+            return replace(field, doubt=f"{doubt} {field.doubt}".strip(), doubt_mark=f"{mark}{field.doubt_mark}")
+
+        return self._with_each(doubted) if doubts else self
+
     def asking_about(self, posted: Any) -> FilledForm:
         """Return the form with a warning, shown as a fault, at each odd answer that the posted page had not warned of
         yet. Whoever posts the page again confirms these answers."""

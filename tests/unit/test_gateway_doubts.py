@@ -14,7 +14,7 @@ from gateway.pages.templates import dial
 from services.cases.catalogue.files import shipped
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft, submit
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, Door, documents_of
-from tests.unit.test_gateway_counter import serving
+from tests.unit.test_gateway_counter import ANOTHER, serving
 from tests.unit.test_gateway_pages import signed_in
 from tests.unit.test_gateway_places import at, session_of
 from tests.unit.test_gateway_registering import FORM, PASSWORD, SESSION, registering
@@ -107,6 +107,21 @@ def test_a_clerk_is_asked_once_before_the_form_is_filed() -> None:
     assert WRONG_DAY in asked.text
     done = press(door, asked, address, wish="submit")
     assert done.headers["location"].endswith("/receipt")
+
+
+@pytest.mark.parametrize(("shown", "sent_to"), [("form", "form"), ("check", "submit")])
+@pytest.mark.parametrize("visitors", [EXAMPLE["id_number"], ANOTHER])
+def test_a_clerk_is_warned_once_of_somebody_elses_number(shown: str, sent_to: str, visitors: str) -> None:
+    account = {"identity.get_known_facts": {"documents": [["id_number", visitors]]}, "cases.get_repeats": []}
+    rpc, door = serving(**KeptDraft(CARD, EXAMPLE).answers | account)
+    address = f"/hall/visit/drafts/{KEY}"
+    page = press(door, door.get(f"{address}/{shown}", headers=EN), f"{address}/{sent_to}", wish="submit")
+    if visitors == ANOTHER:
+        assert (page.status_code, rpc.of("cases.submit_case"), rpc.of("cases.submit_draft")) == (422, [], [])
+        assert say("authority.other-number") in page.text
+        assert 'href="/hall/visit/authority"' in page.text
+        page = press(door, page, f"{address}/{sent_to}", wish="submit")
+    assert "/cases/" in page.headers["location"]
 
 
 def test_a_kiosk_asks_on_the_page_of_the_question() -> None:

@@ -28,7 +28,7 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from gateway.filing import filing_options
+from gateway.filing import account_of
 from gateway.known_answers import begin_draft
 from gateway.pages.counter.clerks import act, clerk_of
 from gateway.pages.counter.visit import ACCEPT
@@ -37,6 +37,7 @@ from gateway.pages.documents import are_refused, described, document_names, faul
 from gateway.pages.evidence import offers
 from gateway.pages.filing.check import AnsweredTwice, Ticks, where_to_go
 from gateway.pages.filing.costs import costs_in
+from gateway.pages.filing.messenger import doubts_of_number
 from gateway.pages.filing.opened import ALL, Opened, address_of, open_draft
 from gateway.pages.filing.questions import changes_in
 from gateway.pages.filing.saving import item_of, save_draft
@@ -114,12 +115,15 @@ async def file_form(page: ThisPage, draft: str) -> Response:
     if more or wish not in (SUBMIT, ACCEPT):
         # somebody has pressed Enter in a field, or an answer has made another question necessary
         return _page(page, await open_draft(page, draft), more or form, ticks)
-    if held_up := await _look_first(page, draft, item, form, posted):
+    account = await account_of(page.rpc, page.actor)
+    other_person = doubts_of_number(page, item, form.content, account)
+    form = form.also_doubting(other_person)
+    if held_up := await _look_first(page, draft, item, form, posted, is_other_person=bool(other_person)):
         return held_up
     # find out who the clerk is before anything is filed, since their session may have ended
     clerk = await clerk_of(page)
     try:
-        case = await _submit(page, draft, item, form, ticks, await _save(page, draft, item, posted))
+        case = await _submit(page, draft, item, form, ticks, await _save(page, draft, item, posted), account)
     except DraftChanged as error:
         return await _show_changed(page, draft, ticks, error)
     except (InvalidInput, NotFiledHere, ItemVersionOutdated) as error:
@@ -177,7 +181,7 @@ def _faults_of_papers(page: Page, posted: FormData, ticks: Ticks) -> dict[str, s
 
 
 async def _look_first(
-    page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData
+    page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData, *, is_other_person: bool
 ) -> Response | None:
     """Answer with the form again if the clerk has to do something before filing. They may have to see originals, take a
     photo, or check odd answers or other cases with the same answers. Odd answers and other cases stop the filing only
@@ -190,7 +194,8 @@ async def _look_first(
     if not is_lacking and {each["number"] for each in repeats} <= {str(number) for number in posted.getlist(TOLD)}:
         return None
     status = 422 if is_lacking else OK
-    return _page(page, await open_draft(page, draft), form, ticks, status=status, at=faults, repeats=repeats)
+    opened = await open_draft(page, draft)
+    return _page(page, opened, form, ticks, status=status, at=faults, repeats=repeats, is_other_person=is_other_person)
 
 
 async def _repeats(page: Page, draft: str, item: dict[str, Any], form: FilledForm) -> Sequence[dict[str, Any]]:
@@ -223,13 +228,21 @@ async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) 
 
 
 async def _submit(
-    page: Page, draft: str, item: dict[str, Any], form: FilledForm, ticks: Ticks, revision: int | None
+    page: Page,
+    draft: str,
+    item: dict[str, Any],
+    form: FilledForm,
+    ticks: Ticks,
+    revision: int | None,
+    account: dict[str, Any] | None,
 ) -> dict[str, Any]:
     """File the case with the answers that are on the page. The draft's id is the idempotency key, so the same form
     cannot be filed twice. `revision` is the one of the draft with these answers."""
-    said = await filing_options(
-        page.rpc, page.actor, consents=ticks.consents or None, declarations=ticks.declarations or None
-    )
+    said: dict[str, Any] = {
+        "consents": ticks.consents or None,
+        "declarations": ticks.declarations or None,
+        "account": account,
+    }
     if ticks.seen:
         said["seen"] = ticks.seen
     if revision is not None:
@@ -273,6 +286,7 @@ def _page(
     at: Mapping[str, str] = MappingProxyType({}),
     told: str = "",
     repeats: Sequence[dict[str, Any]] = (),
+    is_other_person: bool = False,
 ) -> Response:
     """Answer with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other
     cases with the same answers."""
@@ -293,6 +307,7 @@ def _page(
         photo=next((each for each in lacking if each["is_printed"]), None),
         seen=ticks.seen,
         told=told,
+        is_other_person=is_other_person,
         repeats=repeats or opened.found.get("repeats", ()),
         answers_in_words=partial(answers_in_words, item, page),
         first=next((each.name for each in asked if status == OK and each.is_required and not each.has_answer), ""),

@@ -6,7 +6,8 @@ Answers can be changed here. Every button first saves what was typed and chosen 
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any, Final
@@ -16,7 +17,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
-from gateway.filing import filing_options
+from gateway.filing import account_of, filing_options
 from gateway.pages.case_work import seen_in
 from gateway.pages.declarations import declarable, declared_in
 from gateway.pages.documents import (
@@ -32,6 +33,7 @@ from gateway.pages.documents import (
 )
 from gateway.pages.evidence import consents_in, offers
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
+from gateway.pages.filing.messenger import doubts_of_number
 from gateway.pages.filing.opened import Opened, address_of, open_draft
 from gateway.pages.filing.questions import BACK, autocomplete_for, changes_in
 from gateway.pages.filing.saving import item_of, revision_in, save_draft
@@ -112,9 +114,8 @@ async def submit(page: ThisPage, draft: str) -> Response:
     changed: DraftChanged | None = None
     try:
         revision, answers = await _save_answers(page, draft, item, posted)
-        is_odd = bool(answers) and FilledForm.filled(item, answers, page.say).asking_about(posted).has_faults
-        if is_odd or (are_refused(page) and not is_gone(page)):
-            return await _page(page, await open_draft(page, draft), ticks, status=422, posted=posted)
+        if held_up := await _ask_first(page, draft, item, answers, posted):
+            return held_up
         if SHOWN in posted and have_changed((opened := await open_draft(page, draft)).found, posted):
             return await _page(page, opened, ticks, status=409, told=page.say("costs.changed"))
         return await _file(page, draft, item, ticks, revision, is_whole="later" not in posted)
@@ -128,6 +129,25 @@ async def submit(page: ThisPage, draft: str) -> Response:
         page.items.forget(item["code"])
         return RedirectResponse(f"{address_of(page, draft)}?outdated=1", 303)
     return await _page(page, await open_draft(page, draft), ticks, status=409, told=told, changed=changed)
+
+
+async def _ask_first(
+    page: Page, draft: str, item: dict[str, Any], answers: dict[str, Any], posted: FormData
+) -> Response | None:
+    """Return the page again if a file was refused, or if it has not warned of an odd answer yet. `answers` is empty if
+    the page has changed none."""
+    other_person: dict[str, tuple[str, str]] = {}
+    if page.place is VISIT_PLACE:
+        # the draft is gone if the button was pressed twice
+        with suppress(NotFound):
+            saved = answers or (await open_draft(page, draft)).draft["form"]
+            other_person = doubts_of_number(page, item, saved, await account_of(page.rpc, page.actor))
+            answers = saved if other_person else answers
+    form = FilledForm.filled(item, answers, page.say).also_doubting(other_person) if answers else None
+    if not (form and form.asking_about(posted).has_faults) and (not are_refused(page) or is_gone(page)):
+        return None
+    opened = await open_draft(page, draft)
+    return await _page(page, opened, Ticks.posted(posted), status=422, posted=posted, other_person=other_person)
 
 
 @router.post("/{draft:code}/check")
@@ -220,6 +240,7 @@ async def _page(
     looks: int = 0,
     changed: DraftChanged | None = None,
     posted: FormData | None = None,
+    other_person: Mapping[str, tuple[str, str]] | None = None,
 ) -> Response:
     """Answer with the last page of an application. If the filing was refused, the page shows its `faults`, and
     otherwise what is still missing in the draft. After `AnsweredTwice`, it shows what this person has typed, and beside
@@ -232,7 +253,7 @@ async def _page(
     elif changed is None:
         form = opened.without_early_days(form)
     if posted is not None:
-        form = form.asking_about(posted)
+        form = form.also_doubting(other_person or {}).asking_about(posted)
     is_at_counter = page.place is VISIT_PLACE
     earlier = await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.are_papers_at_last else {}
     documents = described(item, found, page, faults=at, earlier=earlier)
@@ -246,6 +267,7 @@ async def _page(
         "kiosk_check.html" if is_at_kiosk else "filing_check.html",
         status=status,
         item=item,
+        is_other_person=bool(other_person),
         is_renewal=RENEWAL in page.request.query_params,
         draft=opened.draft,
         marks=opened.marks,
