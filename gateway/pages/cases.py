@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.certificates.wording import in_words
-from gateway.pages import case_work, declarations, evidence, own_case, progress, staff_case
+from gateway.pages import case_work, declarations, evidence, granting, own_case, progress, staff_case
 from gateway.pages.documents import (
     OPEN,
     after_files,
@@ -97,6 +97,7 @@ async def show_page(
         return page.render(
             template, status=status, headers=headers, just_submitted=just_submitted, wish=wish, **shown, **own
         )
+    shown["just_granted"] = await granting.just_granted(page)
     return page.render("case_staff.html", status=status, **shown, **staff_case.described(page, file, shown, posted))
 
 

@@ -7,14 +7,20 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from contracts.errors import Fault
+from contracts import typed
+from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
+from gateway.certificates.wording import granted_in_words
 from gateway.languages import Catalogue
 from gateway.pages.forms import FilledForm
-from gateway.pages.page import text_in
+from gateway.pages.page import Page, text_in
+from gateway.services import cases
 
 SENT: Final = "_granted"
 """The name of a hidden field. A page that has it asks for everything that the result needs. Its value is `1`, and then
 the names of the fields whose answer is yes or no."""
+APPROVALS: Final = ("approve", "accept_and_approve")
+CONFIRM: Final = "granted"
+"""The query parameter that makes the page after an approval repeat what was granted. The values are not in the URL."""
 _OURS: Final = "granted."
 _POINTER: Final = "/granted/"
 _NUMBER: Final = "x-number"
@@ -64,3 +70,18 @@ def names_in(posted: FormData) -> list[str]:
 
 def is_wrong(faults: Iterable[Fault]) -> bool:
     return any(fault["pointer"].startswith(_POINTER) for fault in faults)
+
+
+async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:
+    """Return the case that the officer has just approved, and what was granted as titles and texts. Only the page after
+    such an approval makes this call."""
+    query = page.request.query_params
+    number = query.get("before", "")
+    if CONFIRM not in query or not typed.is_case_number(number):
+        return None
+    try:
+        result = await page.call(cases.get_result, number)
+    except (NotFound, NotPermitted, ServiceUnavailable):
+        # the page is of use without it
+        return None
+    return (number, granted_in_words(result, page.say)) if result["decision"] == "approved" else None

@@ -17,6 +17,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ServiceUnavailable
 from contracts.regions import area_of
 from gateway.cache import TimedCache
+from gateway.pages import granting
 from gateway.pages.page import Page, ThisPage, text_in
 from gateway.rpc.calls import InternalError
 from gateway.services import cases, rating
@@ -88,6 +89,7 @@ async def _page(
         given=given,
         left=left,
         has_answered=has_answered,
+        just_granted=await granting.just_granted(page),
         is_unticked=status != 200,
     )
 
@@ -178,7 +180,12 @@ async def lead_on(page: Page, number: str, did: str, posted: FormData) -> Respon
     except (ServiceUnavailable, InternalError):
         # the action was successful, even if there is no next case to show
         return RedirectResponse(f"/cases/{number}?acted=1", 303)
-    return _lead_to(following, list_in(posted), {"did": did, "before": number})
+    told = {"did": did, "before": number}
+    if did in granting.APPROVALS and any(text_in(posted, name) for name in granting.names_in(posted)):
+        told[granting.CONFIRM] = "1"
+        if following is None:
+            return RedirectResponse(_with_query("/work", list_in(posted) | told), 303)
+    return _lead_to(following, list_in(posted), told)
 
 
 def _lead_to(number: str | None, from_list: dict[str, str], told: Mapping[str, str] = MappingProxyType({})) -> Response:

@@ -44,8 +44,12 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
         if scripts:
             require_for_everybody(officer, language)
         assert people.history(number)[-1]["event"] == "case.submitted"
-        amount.fill("¥5,871.30")
+        amount.fill("587130")
         follow(officer.locator(approve))
+        expect(officer.locator("[id='granted.amount-fault']")).to_contain_text("8642.50")
+        amount.fill("¥5,871.3")
+        follow(officer.locator(approve))
+        expect(officer.get_by_role("status").filter(has_text=number)).to_contain_text("5871.30")
     details = citizen.get(f"/api/v1/cases/{number}/result/details").raise_for_status().json()
     assert details["granted"]["amount"] == "5871.30"
     assert details["granted"]["notice_number"].startswith("YB")
