@@ -28,6 +28,7 @@ from cli import (
     processes,
     queues,
     sights,
+    wrong_results,
 )
 from cli.answers import Line, State, answer, moment, with_json
 from cli.findings import Finding, words
@@ -74,7 +75,7 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
 def _find() -> list[Finding]:
     parts = {"processes": processes.ask_all, "databases": databases.look, "locks": locks.find, "ends": endings.find}
-    looks = at_once.look(parts | {"officers": officers.find, "logins": logins.read})
+    looks = at_once.look(parts | {"officers": officers.find, "logins": logins.read, "results": wrong_results.find})
     told, from_here, held, ends = (looks[part] for part in parts)
     # the disk and the processes come first, because they may be the cause of the other faults
     found = [*_about_disk(told), *_about_alerts(), *_about_processes(told)]
@@ -90,6 +91,7 @@ def _find() -> list[Finding]:
     found += ends if isinstance(ends, list) else [Finding(State.UNSEEN, "ends-unseen")]
     # if this cannot be read, there is a finding about the database already
     found += looks["officers"] if isinstance(looks["officers"], list) else []
+    found += looks["results"] if isinstance(looks["results"], list) else []
     found += known.findings() if isinstance(known, logins.Logins) else []
     return [*found, Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})]
 

@@ -20,7 +20,8 @@ from cli.platform import cases_database, identity_database
 from services.cases import sealed_columns as of_cases
 from services.cases.catalogue.live import load
 from services.cases.repeats.commands import count_older
-from services.cases.seals import AnswerHashes
+from services.cases.results.review import hash_again
+from services.cases.seals import Seals, seals_of
 from services.identity.oauth import keys
 from services.identity.oauth.keys import StoredKey
 from services.identity.persons import commands as persons
@@ -120,7 +121,7 @@ def reseal() -> None:
     for name, known in keys_of_cases.items():
         lost += _reseal_columns(cases_database(), name, OF_CASES[name], partial(seal_under, known))
     if "cases" in keys_of_cases:
-        _count_answers_again(AnswerHashes(*keys_of_cases["cases"]))
+        _count_answers_again(seals_of(*keys_of_cases["cases"]))
     if lost:
         raise click.ClickException(
             f"these could not be decrypted and were not changed: {', '.join(lost)}. "
@@ -128,14 +129,16 @@ def reseal() -> None:
         )
 
 
-def _count_answers_again(hashes: AnswerHashes) -> None:
+def _count_answers_again(seals: Seals) -> None:
     """Recompute the hashes of answers with the current key. With these hashes, staff find other cases that have the
-    same answers."""
+    same answers, and results by their numbers."""
     database = cases_database()
     with database.transaction() as session:
         catalogue = load(session)
-    count = count_older(database, catalogue, hashes, [hashes.id])
+    count = count_older(database, catalogue, seals.answers, [seals.answers.id])
     click.echo(f"the answers of {count} cases can be found with the current key")
+    count = hash_again(database, catalogue, seals)
+    click.echo(f"the numbers of {count} results can be found with the current key")
 
 
 OF_CASES = {"webhook": of_cases.OF_WEBHOOK_KEY, "cases": of_cases.OF_CASES_KEY}

@@ -13,7 +13,7 @@ from gateway.pages.unsent import SEEN_AT
 from tests.e2e import test_pages
 from tests.e2e.test_counter import CARD, at_counter
 from tests.e2e.test_kiosk import person  # noqa: F401 - fixture
-from tests.e2e.test_officers_day import CREDIT_CODE, OFFICER, clear, file_case
+from tests.e2e.test_officers_day import OFFICER, clear, file_case
 from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     base,
     browser,
@@ -21,6 +21,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     open_signed_in,
     words_of,
 )
+from tests.id_numbers import new_credit_code
 from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.variants import ways, with_scripts
@@ -90,16 +91,16 @@ def at_two_cases(browser, base, people, language="en", *, scripts=True):  # noqa
 @ways
 def test_a_double_click_approves_one_case(browser, base, people, language, scripts):  # noqa: F811
     with at_two_cases(browser, base, people, language, scripts=scripts) as (officer, numbers):
-        officer.locator(GRANTED).fill(CREDIT_CODE)
+        officer.locator(GRANTED).fill(new_credit_code())
         follow(officer.locator(APPROVING))
         expect(officer).to_have_url(re.compile(numbers[1]))
         officer.locator("#note").fill("All is in order.")
-        officer.locator(GRANTED).fill(CREDIT_CODE)
+        officer.locator(GRANTED).fill(second := new_credit_code())
         press_at_once(officer.locator(APPROVING))
         require_told(officer)
         assert approved(people, numbers) == [True, False]
         expect(officer.locator("#note")).to_have_value("All is in order.")
-        expect(officer.locator(GRANTED)).to_have_value(CREDIT_CODE)
+        expect(officer.locator(GRANTED)).to_have_value(second)
         look_at(officer, scripts=scripts)
         follow(officer.locator(APPROVING))
         assert approved(people, numbers) == [True, True]
@@ -107,7 +108,7 @@ def test_a_double_click_approves_one_case(browser, base, people, language, scrip
 
 def test_enter_is_a_press_too(browser, base, people):  # noqa: F811
     with at_two_cases(browser, base, people) as (officer, numbers):
-        officer.locator(GRANTED).fill(CREDIT_CODE)
+        officer.locator(GRANTED).fill(new_credit_code())
         officer.locator(GRANTED).blur()
         for _ in numbers:
             # the key A leads to the button

@@ -19,6 +19,7 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     visiting,
     words_of,
 )
+from tests.id_numbers import new_credit_code
 from tests.people import People
 from tests.variants import ways, ways_with_and_without_scripts, with_scripts
 
@@ -27,7 +28,6 @@ pytestmark = pytest.mark.slow
 OFFICER = "officer2"
 ITEM = "sole-trader"
 PAPERS = ("operator-identity", "premises")
-CREDIT_CODE = "92511602MA6B12345X"
 
 
 def scan(pages: int = 1) -> bytes:
@@ -71,7 +71,7 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
                 typed += 1
                 follow(officer.locator("button[name=sure][value=yes]"))
             elif decision == "approved":
-                officer.locator("[name='granted.credit_code']").fill(CREDIT_CODE)
+                officer.locator("[name='granted.credit_code']").fill(new_credit_code())
                 typed += 1
                 decide(officer, "accept_and_approve")
             else:
@@ -83,7 +83,7 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
                     words_of(officer).office_word("event", f"case.{decision}")
                 )
         assert (pages, clicks, typed) == (11, 11, 7)
-        expect(officer).to_have_url(f"{base}/work")
+        expect(officer).to_have_url(re.compile(rf"{re.escape(base)}/work(\?|$)"))
     for number, decision in zip(numbers, wanted, strict=True):
         assert f"case.{decision}" in [entry["event"] for entry in people.history(number)]
 

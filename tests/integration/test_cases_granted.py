@@ -4,11 +4,14 @@ import copy
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from datetime import UTC, date, datetime
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
+from sqlalchemy import text
 
-from contracts.actors import Actor
+from cli import wrong_results
+from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput
 from services.cases import commands
 from services.cases import queries as case_queries
@@ -16,11 +19,17 @@ from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region import places
 from services.cases.drafts import renewing
+from services.cases.handling import notes, staff
+from services.cases.lists import persons
+from services.cases.lists import queries as lists
+from services.cases.officials import commands as officials
 from services.cases.results import commands as downloads
-from services.cases.results import numbering, queries
+from services.cases.results import granting, numbering, printed_numbers, queries, review, uniqueness
 from services.cases.results.limits import ResultKeys
-from tests.seals import KEY
-from tests.transactions import SHIPPED, transaction
+from services.cases.seals import seals_of
+from tests.id_numbers import new_credit_code
+from tests.seals import KEY, SEALS
+from tests.transactions import SHIPPED, opened, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
@@ -40,10 +49,9 @@ class Office:
             tx = transaction(session, actor, at, self.catalogue, places=places.read())
             return command(tx, *arguments, **more)
 
-    def accepted(self, item=REFUND):
-        filing = commands.prepare_filing(
-            self.catalogue, self.citizen, Application(item, self.catalogue.get(item).description["example"])
-        )
+    def accepted(self, item=REFUND, **answers):
+        form = self.catalogue.get(item).description["example"] | answers
+        filing = commands.prepare_filing(self.catalogue, self.citizen, Application(item, form))
         number = self.do(self.citizen, commands.submit_case, filing)["number"]
         self.act(number, "accept", CLERK)
         return number
@@ -96,6 +104,8 @@ def test_the_refunded_sum_is_on_every_form_of_the_result(office):
     [
         ({}, [("/granted/amount", "required")]),
         ({"amount": "much"}, [("/granted/amount", "pattern")]),
+        ({"amount": "612340"}, [("/granted/amount", "x-at-most")]),
+        ({"amount": "8642.51"}, [("/granted/amount", "x-at-most")]),
         ({"amount": "1", "sum": "1"}, [("/granted/sum", "additionalProperties")]),
         # the platform alone gives numbers
         ({"amount": "1", "notice_number": "YB2026-000001"}, [("/granted/notice_number", "additionalProperties")]),
@@ -191,11 +201,11 @@ def numbered(pattern):
 
 
 def test_numbers_have_no_gaps_and_no_doubles(cases_database):
-    item = numbered(f"T{uuid.uuid4().hex[:8]}-{{year}}-{{count:4}}")
+    patterns = {"number": f"T{uuid.uuid4().hex[:8]}-{{year}}-{{count:4}}"}
 
     def take(attempt):
         with suppress(ZeroDivisionError), cases_database.transaction() as session:
-            [number] = numbering.numbers_of(transaction(session), item, "-", 1, date(2026, 3, 2)).values()
+            [number] = numbering.numbers_of(transaction(session), patterns, date(2026, 3, 2)).values()
             # every fifth decision fails after it has got a number
             return 1 / (attempt % 5) and number
 
@@ -284,3 +294,216 @@ def test_a_result_has_official_labels_where_the_form_asks_in_everyday_words(offi
 def test_a_statement_of_a_payment_says_nothing_of_its_validity(office, result, has_validity):
     office.catalogue = changed(REFUND, **result)
     assert office.read(office.approved(amount="1"))["has_validity"] is has_validity
+
+
+@pytest.mark.parametrize(("typed", "stored"), [("6123.4", "6123.40"), ("0100", "100.00"), ("8642.5", "8642.50")])
+def test_amounts_have_one_form(office, typed, stored):
+    number = office.accepted(total_amount="8642.5")
+    office.act(number, "approve", granted={"amount": typed})
+    result = office.read(number)
+    printed = {each["name"]: each["value"] for each in result["fields"]}
+    assert (result["granted"]["amount"], printed["amount"], printed["total_amount"]) == (stored, stored, "8642.50")
+
+
+def without(item, name, keyword):
+    """Return a catalogue in which a granted field lacks a keyword, as in the previous release."""
+    granted = copy.deepcopy(SHIPPED.get(item).description["result"]["granted"])
+    del granted["properties"][name][keyword]
+    return changed(item, granted=granted)
+
+
+def test_a_new_limit_covers_the_cases_that_are_running(office):
+    previous = without(REFUND, "amount", "x-at-most").get(REFUND)
+    assert office.do(OFFICER, granting.restrictions, previous, "x-at-most") == {"amount": "total_amount"}
+
+
+def reopen(office, number, at=NOW):
+    office.do(OFFICER, commands.act_on_case, number, "reopen", note="because", versions="*", at=at)
+
+
+def test_two_businesses_never_have_one_credit_code(office):
+    code = new_credit_code()
+    first = office.approved(LICENCE, credit_code=code)
+    second = office.accepted(LICENCE, trade_name="另一家店")
+    with pytest.raises(InvalidInput) as refused:
+        office.act(second, "approve", granted={"credit_code": code.lower()})
+    assert refused.value.faults == [{"pointer": "/granted/credit_code", "rule": "x-unique", "value": first}]
+    reopen(office, first)
+    office.act(first, "approve", granted={"credit_code": code})
+    # the first case had it by mistake
+    reopen(office, first)
+    office.act(second, "approve", granted={"credit_code": code})
+    assert office.faults(first, granted={"credit_code": code}) == [("/granted/credit_code", "x-unique")]
+
+
+def test_a_certificate_that_replaces_another_may_keep_its_number(cases_database):
+    office, code = Office(cases_database, changed(LICENCE, replaces_by=["trade_name"])), new_credit_code()
+    first, second = (office.approved(LICENCE, credit_code=code) for _ in range(2))
+    assert [office.read(each)["status"] for each in (first, second)] == ["superseded", "valid"]
+    stranger = Office(cases_database, office.catalogue)
+    assert stranger.faults(stranger.accepted(LICENCE), granted={"credit_code": code})
+
+
+@pytest.mark.no_retry
+def test_of_approvals_at_the_same_time_one_gets_the_code(office):
+    code, numbers = new_credit_code(), [office.accepted(LICENCE) for _ in range(4)]
+
+    def approve(number):
+        with suppress(InvalidInput):
+            office.act(number, "approve", granted={"credit_code": code})
+            return number
+
+    with ThreadPoolExecutor(len(numbers)) as officers:
+        assert len(list(filter(None, officers.map(approve, numbers)))) == 1
+
+
+def approve_as_system(office, notice_number):
+    system = Actor("insurer", "insurer", department=OFFICER.department, scopes=(WORK_SCOPE,))
+    number = office.accepted()
+    office.do(system, staff.remember)
+    office.do(OFFICER, commands.act_on_case, number, "assign", details={"to": system.subject}, versions="*")
+    details, official = {"granted": {"amount": "1.00", "notice_number": notice_number}}, {"id": "1", "name": "欧阳明"}
+    office.do(system, officials.act_for_official, number, "approve", official, details=details, versions="*")
+
+
+def test_a_system_cannot_send_a_number_that_was_given(office):
+    first = office.approved(amount="1.00")
+    given = office.read(first)["granted"]["notice_number"]
+    # a case keeps the number of a series while it is reopened
+    reopen(office, first)
+    for spelled in (given, given.lower().replace("-", " ")):
+        with pytest.raises(InvalidInput) as refused:
+            approve_as_system(office, spelled)
+        assert refused.value.faults == [{"pointer": "/granted/notice_number", "rule": "x-unique", "value": first}]
+    approve_as_system(office, f"yb2026-{int(given[-6:]) + 1:06}")
+    assert office.read(office.approved(amount="1.00"))["granted"]["notice_number"][-6:] == f"{int(given[-6:]) + 2:06}"
+
+
+def found_by(office, search, actor=OFFICER):
+    """Return the cases that the search box finds. The list of cases must find the same."""
+    found = [each["number"] for each in office.do(actor, persons.list_cases_of, [], search)["items"]]
+    assert found == [each["number"] for each in office.do(actor, lists.list_cases, None, None, {"q": search})["items"]]
+    return found
+
+
+def test_staff_find_a_case_by_every_number_of_its_result(office):
+    invoice, code = str(uuid.uuid4().int % 10**12 + 10**12), new_credit_code()
+    refund, licence = office.accepted(invoice_number=invoice), office.approved(LICENCE, credit_code=code)
+    office.act(refund, "approve", granted={"amount": "6123.40"})
+    result = office.read(refund)
+    for search in (result["number"], f"No. {refund}-1", result["code"], result["granted"]["notice_number"], invoice):
+        assert found_by(office, search) == [refund], search
+    assert found_by(office, code.lower()) == [licence]
+    assert office.do(OFFICER, printed_numbers.find_cases, f"统一社会信用代码：{code}") == [licence]
+    assert found_by(office, code, replace(OFFICER, department="civil-affairs")) == []
+    for search in (f"{refund}-2", SHIPPED.get(REFUND).description["example"]["id_number"]):
+        assert found_by(office, search) == []
+
+
+def test_numbers_are_found_after_the_key_has_changed(office):
+    code, new_key = new_credit_code(), "B" * 43
+    number = office.approved(LICENCE, credit_code=code)
+
+    def find(tx):
+        return printed_numbers.find_cases(replace(tx, seals=seals_of(new_key)), code)
+
+    assert office.do(OFFICER, find) == []
+    try:
+        review.hash_again(office.database, SHIPPED, seals_of(new_key, KEY))
+        assert office.do(OFFICER, find) == [number]
+    finally:
+        review.hash_again(office.database, SHIPPED, SEALS)
+
+
+class Upgrade:
+    """Makes results look as the previous release stored them, and asks `onehall doctor` about them."""
+
+    def __init__(self, database):
+        self.database = database
+
+    def execute(self, statement, number):
+        with self.database.transaction() as session:
+            session.execute(text(statement), {"number": number})
+
+    def run(self, *numbers):
+        for number in numbers:
+            self.execute("UPDATE results SET number_hashes = NULL WHERE number = :number", number)
+        assert "results-unread" in [each.code for each in wrong_results.find()]
+        assert not review.read_older(lambda: opened(self.database))
+        assert "results-unread" not in [each.code for each in wrong_results.find()]
+
+    def findings(self, cases):
+        found = [each for each in wrong_results.find() if cases in each.values.get("cases", "").split(", ")]
+        assert all(cases in each.in_words().says for each in found)
+        return [each.code for each in found]
+
+
+@pytest.fixture
+def upgrade(cases_database, monkeypatch):
+    monkeypatch.setattr(wrong_results, "cases_database", lambda: cases_database)
+    monkeypatch.setattr(review, "BATCH", 1)
+    return Upgrade(cases_database)
+
+
+def test_doubled_numbers_are_listed_until_an_officer_has_corrected_one(office, upgrade):
+    previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
+    older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
+    upgrade.run(older, newer)
+    assert found_by(office, code) == [newer, older]
+    assert upgrade.findings(f"{newer} / {older}") == ["numbers-doubled"]
+    assert [previous.read(each)["status"] for each in (older, newer)] == ["valid", "valid"]
+    reopen(office, older)
+    assert upgrade.findings(f"{newer} / {older}") == []
+
+
+def test_a_case_with_a_doubled_number_of_a_series_gets_a_new_one(office, upgrade, monkeypatch):
+    older, later = office.approved(amount="1.00"), NOW + timedelta(minutes=1)
+    given = office.read(older)["granted"]["notice_number"]
+    with monkeypatch.context() as previous:
+        previous.setattr(uniqueness, "unique_in", lambda *_: {})
+        previous.setattr(numbering, "_next", lambda *_: given)
+        newer = office.approved(at=later, amount="1.00")
+    upgrade.run(older, newer)
+    assert upgrade.findings(f"{newer} / {older}") == ["numbers-doubled"]
+    reopen(office, newer, later)
+    office.act(newer, "approve", at=later, granted={"amount": "1.00"})
+    assert office.read(newer)["granted"]["notice_number"] != given
+
+
+ENTRY = """
+    INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, details)
+    SELECT number, 100, issued_at - interval '{before}', '{event}', 'web', 'officer', 'eve', '{details}'
+    FROM results WHERE number = :number
+"""
+
+
+@pytest.mark.parametrize(
+    ("event", "details", "before", "codes"),
+    [
+        ("case.step-finished", "{}", "0", ["steps-skipped"]),
+        ("case.step-finished", "{}", "1 second", []),
+        ("case.declaration-checked", '{"outcome": "untrue"}', "1 day", ["approved-after-untrue"]),
+    ],
+)
+def test_doubtful_approvals_are_listed_until_an_officer_writes_a_note(office, upgrade, event, details, before, codes):
+    number = office.approved(amount="1.00")
+    upgrade.execute(ENTRY.format(event=event, details=details, before=before), number)
+    upgrade.run(number)
+    after = datetime.now(UTC) + timedelta(days=1)
+    office.do(CLERK, notes.add_note, number, "The applicant has called.", at=after)
+    assert upgrade.findings(number) == codes
+    office.do(OFFICER, notes.add_note, number, "The inspection took place.", at=after)
+    assert upgrade.findings(number) == []
+
+
+def test_a_valid_certificate_on_an_untrue_declaration_is_listed_until_it_is_revoked(office, upgrade):
+    number = office.approved(LICENCE, credit_code=new_credit_code())
+    upgrade.execute(
+        "INSERT INTO declaration_checks (number, applicant, department, region, due_on, outcome, checked_at,"
+        " checked_by) SELECT number, applicant, department, region, current_date, 'untrue', now(), 'eve' FROM cases"
+        " WHERE number = :number",
+        number,
+    )
+    assert upgrade.findings(number) == ["certificates-restored-wrongly"]
+    office.do(OFFICER, downloads.revoke_result, number, "error", "because")
+    assert upgrade.findings(number) == []

@@ -7,7 +7,7 @@ import yaml
 from contracts import identity_documents
 from contracts.errors import InvalidInput, NotFound
 from services.cases import forms
-from services.cases.catalogue import files, listing
+from services.cases.catalogue import files, listing, schema
 from services.cases.catalogue.faults import BrokenCatalogue
 from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Filter
@@ -411,3 +411,18 @@ def test_a_child_is_registered_with_the_parent_who_is_in_the_household_register(
     with pytest.raises(InvalidInput) as refusal:
         forms.require_valid(item.description["example"] | abroad, item.validator)
     assert [fault["pointer"] for fault in refusal.value.faults] == ["/form/mother_id_document"]
+
+
+@pytest.mark.parametrize(
+    ("keywords", "place"),
+    [
+        ({"x-at-most": "nothing"}, "x-at-most"),
+        ({"x-at-most": "birth_date"}, "x-at-most"),
+        ({"x-unique": True, "format": "date"}, "x-unique"),
+    ],
+)
+def test_a_restriction_that_cannot_work_is_a_fault(description, keywords, place):
+    field = {"x-title": description["name"], "type": "string", "pattern": "^[0-9]+$", "maxLength": 10}
+    description["result"]["granted"] = {"properties": {"sum": field | keywords}}
+    (fault,) = schema.faults_of(description)
+    assert f"$.result.granted.properties.sum.{place}" in str(fault)

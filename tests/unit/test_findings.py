@@ -24,6 +24,7 @@ FOUND_BY = (
     "queues",
     "endings",
     "officers",
+    "wrong_results",
     "processes",
     "consequences",
     "hardening",

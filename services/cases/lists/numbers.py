@@ -11,7 +11,7 @@ from chassis.database import Session
 from contracts import typed
 from services.cases.progress.codes import ProgressKeys
 from services.cases.references import store as references
-from services.cases.results import store as results
+from services.cases.results import printed_numbers
 from services.cases.transaction import Transaction
 
 MOST: Final = 200
@@ -43,12 +43,12 @@ def find_ending(session: Session, said: str, applicant: str | None, department: 
 
 
 def find_cases(tx: Transaction, keys: ProgressKeys | None, said: str, department: str | None) -> list[str]:
-    """Return the cases that staff mean by a progress code, the code of a certificate, the number of a certificate, a
+    """Return the cases that staff mean by a progress code, a number or code that a result prints, the number of a
     partner or another system, or the last digits of the case number.
 
     The caller must check who may see them.
     """
     opened = [each.number for each in (keys.open_code(said) if keys else ())]
-    certificate = results.find_case(tx.session, results.hash_code(said))
+    printed = printed_numbers.find_cases(tx, said)
     known = references.find_cases(tx.session, said)
-    return [*opened, *([certificate] if certificate else []), *known, *find_ending(tx.session, said, None, department)]
+    return [*opened, *printed, *known, *find_ending(tx.session, said, None, department)]

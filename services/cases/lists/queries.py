@@ -24,6 +24,7 @@ from services.cases.lists.store import Found, Scope
 from services.cases.lists.wanted import LIMIT, Wanted
 from services.cases.named import list_named
 from services.cases.references import store as references
+from services.cases.results import printed_numbers
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
 from services.cases.work import people, states
@@ -125,15 +126,16 @@ def find(tx: Transaction, scope: Scope, what: Wanted, *, with_notes: bool) -> Fo
     """Return the items and cases that match the search words, or None if there are no words.
 
     The words match names of items in either script, the beginning or the last digits of a case number, the whole number
-    that a department's system or a partner has for the case, and internal notes for staff. They never match what
-    applicants wrote or who they are.
+    that a department's system or a partner has for the case, and for staff also internal notes and the numbers that a
+    result prints. They match nothing else that applicants wrote, and never who they are.
     """
     if what.reference is not None:
         return Found(numbers=tuple(references.find_cases(tx.session, what.reference)))
     if what.q is None:
         return None
     ending = numbers.find_ending(tx.session, what.q, scope.columns.get("applicant"), scope.department)
-    theirs = (*references.find_cases(tx.session, what.written or what.q), *ending)
+    printed = printed_numbers.find_cases(tx, what.written or what.q) if with_notes else ()
+    theirs = (*references.find_cases(tx.session, what.written or what.q), *printed, *ending)
     digits = typed.digits(what.q)
     if _NUMBER_BEGINS.fullmatch(digits):
         whole = len(digits) == 18

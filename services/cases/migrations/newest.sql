@@ -855,6 +855,7 @@ CREATE TABLE results (
     content bytea NOT NULL,
     replaced_by uuid,
     preferred_at timestamp with time zone,
+    number_hashes text[],
     CONSTRAINT results_check CHECK ((valid_until >= issued_on)),
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
@@ -862,6 +863,13 @@ CREATE TABLE results (
     CONSTRAINT results_form_check CHECK ((form = ANY (ARRAY['certificate'::text, 'decision'::text]))),
     CONSTRAINT results_serial_check CHECK ((serial >= 1)),
     CONSTRAINT results_status_check CHECK ((status = ANY (ARRAY['valid'::text, 'superseded'::text, 'revoked'::text])))
+);
+
+CREATE TABLE results_to_review (
+    result uuid NOT NULL,
+    reason text NOT NULL,
+    other uuid NOT NULL,
+    found_at timestamp with time zone NOT NULL
 );
 
 CREATE TABLE schedule (
@@ -1027,7 +1035,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0079');
+INSERT INTO alembic_version VALUES ('0080');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1272,6 +1280,9 @@ ALTER TABLE ONLY results
 ALTER TABLE ONLY results
     ADD CONSTRAINT results_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY results_to_review
+    ADD CONSTRAINT results_to_review_pkey PRIMARY KEY (reason, result, other);
+
 ALTER TABLE ONLY schedule
     ADD CONSTRAINT schedule_name_key_key UNIQUE (name, key);
 
@@ -1433,6 +1444,10 @@ CREATE INDEX result_seals_due ON result_seals USING btree (next_at) WHERE (next_
 CREATE INDEX results_ending ON results USING btree (holder, valid_until) WHERE (status = 'valid'::text);
 
 CREATE INDEX results_held ON results USING btree (holder, issued_at DESC, id);
+
+CREATE INDEX results_numbers ON results USING gin (number_hashes) WITH (fastupdate=off) WHERE (number_hashes <> '{}'::text[]);
+
+CREATE INDEX results_unread ON results USING btree (id) WHERE ((number_hashes IS NULL) AND (decision = 'approved'::text));
 
 CREATE UNIQUE INDEX results_valid ON results USING btree (number) WHERE (status = 'valid'::text);
 

@@ -11,6 +11,9 @@ from sqlalchemy import text
 from chassis.database import Session
 from services.cases.references.domain import found_by
 
+CERTIFICATE: Final = "certificate"
+"""The `owner` of the numbers that results have from a series. No department has this code."""
+
 _MOST: Final = 100
 
 _ADD: Final = text(

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from contracts import typed, typed_forms
-from services.cases.catalogue.result_fields import is_free_entry
+from services.cases.catalogue.result_fields import NUMBER, UNIQUE, is_free_entry
 
 _IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")
 _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
@@ -17,7 +17,12 @@ _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
 def is_amount(field: Mapping[str, Any]) -> bool:
     """Return whether the field is for an amount in yuan. Its Chinese title says so, also in items that are published
     already."""
-    return is_free_entry(field) and _IN_YUAN.search(field["x-title"].get("zh-Hans", "")) is not None
+    is_number_of_result = NUMBER in field or field.get(UNIQUE)
+    return (
+        is_free_entry(field)
+        and not is_number_of_result
+        and _IN_YUAN.search(field["x-title"].get("zh-Hans", "")) is not None
+    )
 
 
 def normalized(field: Mapping[str, Any], value: Any) -> Any:

@@ -83,9 +83,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> No
         region=case.region,
     )
     if is_granted:
-        numbers = numbering.numbers_of(tx, item, case.number, serial, issued_on, said.granted)
-        stated |= domain.in_order(granted_in(item.description), {**said.granted, **numbers})
-        numbering.keep_findable(tx, case, item, stated)
+        stated = numbering.complete(tx, item, result, stated, said.granted)
     content = Content(typed_codes.new(store.CODE_LENGTH), stated, said.note)
     if result.form == domain.CERTIFICATE and declared.get("replaces_by"):
         result = _insert_in_place(tx, case, result, content, item, said)
@@ -94,6 +92,8 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> No
             begins = _renewed_until(tx, case, result, content, declared) or issued_on
             result = replace(result, valid_until=domain.last_day(begins, declared["valid_months"]))
         store.insert(tx.session, tx.seals.results, result, content)
+    if is_granted:
+        numbering.keep_findable(tx, item, result, stated)
     event = ResultIssued(
         result=result.id,
         number=case.number,

@@ -14,16 +14,15 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.model import ServiceItem
-from services.cases.catalogue.result_fields import NUMBER, granted_in
+from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
 from services.cases.references import store as references
 from services.cases.references.store import Reference
-from services.cases.results import store
+from services.cases.results import domain, printed_numbers, store, uniqueness
+from services.cases.results.domain import Result
+from services.cases.results.granting import POINTER
 from services.cases.transaction import Transaction
-from services.cases.work.case import Case
-
-OWNER: Final = "certificate"
-"""The `owner` under which certificate numbers are saved in `references`. No department has this code."""
 
 _COUNT: Final = re.compile(r"\{count(?::([1-9]))?\}")
 _NEXT: Final = text(
@@ -37,35 +36,71 @@ _PASS: Final = text(
 _DIGITS: Final = re.compile("0*[1-9][0-9]{0,8}")
 
 
-def numbers_of(
-    tx: Transaction,
-    item: ServiceItem,
-    number: str,
-    serial: int,
-    day: date,
-    granted: Mapping[str, Any] = MappingProxyType({}),
-) -> dict[str, str]:
-    """Return the numbers for the result of an approved case, by the names of their fields.
+def complete(
+    tx: Transaction, item: ServiceItem, result: Result, answers: Mapping[str, Any], granted: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Return all that the result of an approval states: the answers, what is granted, and its numbers.
 
-    `serial` is that of the new result. A case that was decided before keeps the numbers that it had. Numbers that are
-    `granted` were given by the department's own system, and the platform gives none in their place.
+    A case that was decided before keeps the numbers that it had, unless another result has them too. Numbers that are
+    `granted` were given by the department's own system, and the platform gives none in their place. Raise
+    `InvalidInput` if another result has a granted number.
     """
-    patterns = {name: field[NUMBER] for name, field in granted_in(item.description).items() if NUMBER in field}
-    had = _former(tx, number) if serial > 1 and patterns else {}
+    fields = granted_in(item.description)
+    patterns = {name: field[NUMBER] for name, field in fields.items() if NUMBER in field}
+    had = _former(tx, result.number) if result.serial > 1 and patterns else {}
+    values = {name: had[name] for name in patterns if name in had} | dict(granted)
+    while True:
+        values |= numbers_of(tx, patterns, result.issued_on, values)
+        stated = {**answers, **domain.in_order(fields, values)}
+        doubles = _find_doubles(tx, item, result, stated, had)
+        faults = [
+            Fault(pointer=f"{POINTER}/{name}", rule=UNIQUE, value=other.number)
+            for name, other in doubles.items()
+            if name in granted
+        ]
+        if faults:
+            raise InvalidInput(faults)
+        if not doubles:
+            return stated
+        # a system may have sent a number of the series in another spelling, or before its year began
+        values = {name: value for name, value in values.items() if name not in doubles}
+
+
+def numbers_of(
+    tx: Transaction, patterns: Mapping[str, str], day: date, given: Mapping[str, Any] = MappingProxyType({})
+) -> dict[str, str]:
+    """Return the next number for each field that has none in `given`. `patterns` are by the names of the fields."""
     numbers = {}
     # always in the same order, so that two decisions cannot wait for each other
     for name, pattern in sorted(patterns.items(), key=lambda each: (each[1], each[0])):
-        if name in granted:
-            _keep_ahead(tx, pattern, day, str(granted[name]))
+        if name in given:
+            _keep_ahead(tx, pattern, day, str(given[name]))
         else:
-            numbers[name] = str(had[name]) if name in had else _next(tx, pattern, day)
+            numbers[name] = _next(tx, pattern, day)
     return numbers
 
 
-def keep_findable(tx: Transaction, case: Case, item: ServiceItem, stated: Mapping[str, Any]) -> None:
-    """Let people find the case by the numbers of its certificate, which is stored sealed."""
+def _find_doubles(
+    tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any], had: Mapping[str, Any]
+) -> dict[str, Result]:
+    """Return, by the name of the field, the other result that has its number."""
+    unique = uniqueness.unique_in(tx, item, stated)
+    others = uniqueness.lock_and_list(tx, unique.values()) if unique else []
+    return {
+        name: other
+        for name, value in unique.items()
+        if (other := uniqueness.find_double(tx, result, stated, name, others, is_new=had.get(name) != value))
+    }
+
+
+def keep_findable(tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any]) -> None:
+    """Let staff find a saved result by its numbers. Those of a series also become references of the case."""
     names = [name for name, field in granted_in(item.description).items() if NUMBER in field and stated.get(name)]
-    references.add(tx.session, [Reference(OWNER, str(stated[name]), case.number) for name in names], tx.now)
+    added = [Reference(references.CERTIFICATE, str(stated[name]), result.number) for name in names]
+    # a renewal may keep a number, which then stays the reference of the first case
+    references.add(tx.session, added, tx.now)
+    if hashes := printed_numbers.hashes_of(item, stated, tx.seals.answers):
+        printed_numbers.save(tx.session, {result.id: hashes})
 
 
 def _former(tx: Transaction, number: str) -> dict[str, Any]:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.rpc import rpc
+from chassis.timer import timer
 from contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.results import commands, newer, photos, queries, sealing
+from services.cases.results import commands, newer, photos, queries, review, sealing
 from services.cases.results.limits import ResultKeys
 
 
@@ -48,6 +49,11 @@ class ResultEntrypoints(CasesBase):
         if isinstance(found, ServiceError):
             raise found
         return found
+
+    @timer(interval=10)
+    def read_older_results(self) -> bool:
+        """Read the approvals of previous releases, whose replicas also decide cases during an upgrade."""
+        return review.read_older(self.transaction)
 
     def _result_keys(self) -> ResultKeys:
         return ResultKeys(self.settings.cases_key.get_secret_value())

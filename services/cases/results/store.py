@@ -25,10 +25,10 @@ _COLUMNS = ", ".join(
 )
 _INSERT = text(
     f"""
-    INSERT INTO results ({", ".join(_NAMES)}, code_hash, content, replaced_by, preferred_at)
+    INSERT INTO results ({", ".join(_NAMES)}, code_hash, content, replaced_by, preferred_at, number_hashes)
     VALUES (
         CAST(:id AS uuid), {", ".join(f":{name}" for name in _NAMES if name != "id")}, :code_hash, :content,
-        CAST(:replaced_by AS uuid), :preferred_at
+        CAST(:replaced_by AS uuid), :preferred_at, '{{}}'
     )
     """  # noqa: S608
 )
@@ -117,7 +117,6 @@ _TAKEN_BACK = text(
     "SELECT CAST(id AS text) FROM results WHERE id = ANY(CAST(:ids AS uuid[])) AND status IN ('revoked', 'superseded')"
 )
 _BY_CODE = text(f"SELECT {_COLUMNS}, content FROM results WHERE code_hash = :code_hash")  # noqa: S608
-_CASE_OF_CODE = text("SELECT number FROM results WHERE code_hash = :code_hash")
 _LIST = text(
     f"""
     SELECT {_COLUMNS}, content FROM results WHERE holder = :holder AND form = 'certificate'
@@ -276,11 +275,6 @@ def is_over(session: Session, number: str) -> bool:
 def list_taken_back(session: Session, ids: Sequence[str]) -> set[str]:
     """Return the ids of results that were revoked or replaced."""
     return set(session.execute(_TAKEN_BACK, {"ids": list(ids)}).scalars())
-
-
-def find_case(session: Session, code_hash: bytes) -> str | None:
-    """Return the number of the case whose result has this code."""
-    return session.execute(_CASE_OF_CODE, {"code_hash": code_hash}).scalar_one_or_none()
 
 
 def find_by_code(session: Session, seal: Seal, code_hash: bytes) -> tuple[Result, Content] | None:
