@@ -9,8 +9,9 @@ from pathlib import Path
 import click
 
 from cli.platform import cases_database
+from cli.progress import Progress
 from services.cases.catalogue import check as checking
-from services.cases.catalogue import files, importing, live, publishing
+from services.cases.catalogue import files, importing, live, publishing, sheets
 from services.cases.catalogue.faults import BrokenCatalogue
 from services.cases.catalogue.importing import BrokenList
 from services.cases.catalogue.model import LANGUAGES, Catalogue
@@ -33,25 +34,35 @@ def import_list(file: Path) -> None:
     main_item, kind, or their official Chinese names. A row that has changed since the last import becomes a new version
     of its item. An unchanged row changes nothing, and neither does a row for an item that has its own form here. If a
     row is broken, nothing is saved, and all broken rows are listed.
+
+    A list may have 100,000 rows and 50 MB. Totals and signatures below it are skipped.
     """
-    if file.stat().st_size > importing.MAX_BYTES:
-        raise click.ClickException(f"{file} is larger than {importing.MAX_BYTES:,} bytes")
+    if file.stat().st_size > sheets.MAX_BYTES:
+        raise click.ClickException(f"{file} is larger than {sheets.MAX_BYTES:,} bytes")
     database = cases_database()
     items = live.published(database).all()
     own = {str(each) for item in items if item.is_online for each in (item.code, item.description.get("official_code"))}
+    imported = {item.code: (item.department, item.region) for item in items if not item.is_online}
     try:
-        read = importing.read_list(file.read_bytes(), own)
-        checked = publishing.check_before(database, publishing.news_of_import, read.items)
-        with database.transaction() as session:
-            done = publishing.publish_import(session, read.items, datetime.now(UTC), checked)
+        with Progress(f"reading {file.name}") as progress:
+            read = importing.read_list(file.read_bytes(), own, imported)
+            progress.text = f"checking {len(read.items):,} items"
+            checked = publishing.check_before(database, publishing.news_of_import, read.items)
+            progress.text = f"saving {len(read.items):,} items"
+            with database.transaction() as session:
+                done = publishing.publish_import(session, read.items, datetime.now(UTC), checked)
     except BrokenList as broken:
         _refuse(f"{file.name}:{line}: {reason}" for line, reason in broken.faults)
     except BrokenCatalogue as broken:
         _refuse(f"{file.name}:{line}: {reason}" for line, reason in read.rows_of(broken.faults))
     else:
-        click.echo(
+        for line, reason in read.skipped:
+            click.echo(f"{file.name}:{line}: skipped: {reason}")
+        summary = (
             f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged, {read.known:,} with a form here"
         )
+        click.echo(summary)
+        progress.end_log(summary)
 
 
 @catalogue.command()

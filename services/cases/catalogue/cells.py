@@ -14,6 +14,7 @@ ROUNDED: Final = re.compile(r"[0-9]E\+[0-9]|\.[0-9]+E[0-9]", re.IGNORECASE)
 """Matches numbers such as `5.11602E+17`, of which a spreadsheet has lost the last digits. A real code has neither a
 point nor a plus sign."""
 
+_EXACT_DIGITS: Final = 15
 _UNSEEN = re.compile("[\u200b-\u200f\u2060-\u2064\ufeff]")
 # templates use these marks for columns that must be filled in
 _MARKS = re.compile(r"[\s_*:]|\((?:必填|选填|必填项|选填项|required|optional)\)")
@@ -34,6 +35,13 @@ def plain_code(text: str) -> str:
     kept = _KEPT_NUMBER.fullmatch(typed.compact(text))
     code = (kept[1] or kept[2] or "") if kept else text.strip()
     return code.replace(",", "") if _IN_THOUSANDS.fullmatch(code) else code
+
+
+def bare_number(code: str) -> str:
+    """Return the number in a cell that shows this code, such as `123` for `000123` or `JZ-0123`. Releases up to 0.4
+    stored that, and so does a spreadsheet that has opened a CSV file. Return an empty text if there is none."""
+    digits = re.sub("[^0-9]", "", code).lstrip("0")
+    return digits if len(digits) <= _EXACT_DIGITS else ""
 
 
 @lru_cache(maxsize=10_000)

@@ -9,14 +9,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any, Final
 
 from contracts import typed
-from services.cases.catalogue.cells import ROUNDED, folded, plain_code, word
+from services.cases.catalogue.cells import ROUNDED, bare_number, folded, plain_code, word
 from services.cases.catalogue.departments import department_of
 from services.cases.catalogue.faults import Fault
+from services.cases.catalogue.footers import FOOTER, is_footer
 from services.cases.catalogue.script import to_simplified, to_traditional
 from services.cases.catalogue.sheets import BrokenTable, Row, tables
 
@@ -35,7 +36,6 @@ The first of these names that the list has is used. Other columns are ignored.
 
 OPTIONAL: Final = frozenset(("main_item",))
 
-MAX_BYTES: Final = 50_000_000
 MAX_ROWS: Final = 100_000
 _MAX_NAME = 300
 
@@ -62,6 +62,10 @@ _REGION = re.compile("[1-9][0-9]{5}(?:[0-9]{6})?")
 _UNWRITABLE = re.compile("[\x00-\x1f\x7f\u202a-\u202e\u2066-\u206f\ufffd\ud800-\udfff]")
 
 
+Owner = tuple[str, str]
+"""The department and the region of an item."""
+
+
 class BrokenList(ValueError):
     """The list has faults, so nothing was imported. `faults` are (line, reason); line 0 stands for the whole file."""
 
@@ -75,28 +79,32 @@ class ReadList:
     """The result of reading a list.
 
     `items` have no version yet. `known` is the number of rows whose item is already described in full here.
+    `skipped` are the lines that are no rows of the list, each with the reason.
     """
 
     items: list[dict[str, Any]]
     lines: dict[str, int]
     known: int
+    skipped: list[tuple[int, str]] = field(default_factory=list)
 
     def rows_of(self, faults: list[Fault]) -> list[tuple[int, str]]:
         """Return the faults as (line of the list, text), sorted by the line that each item was read from."""
         return sorted((self.lines.get(fault.item, 0), f"{fault.place}: {fault.reason}") for fault in faults)
 
 
-def read_list(content: bytes, own_codes: Collection[str]) -> ReadList:
+def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str, Owner] | None = None) -> ReadList:
     """Read an official list of service items. Raise `BrokenList` if it has faults.
 
-    `own_codes` are the official codes of items that are described in full here.
+    `own_codes` are the official codes of items that are described in full here. `imported` has the owner of each item
+    from earlier lists, by its code.
     """
     lines: dict[str, int] = {}
     items: list[dict[str, Any]] = []
     faults: list[tuple[int, str]] = []
     known = 0
     last: dict[str, str] | None = None
-    for line, row in _rows(content):
+    skipped: list[tuple[int, str]] = []
+    for line, row in _rows(content, skipped):
         if row == last:
             # an item has several rows if another column has several values for it, such as one for each document
             continue
@@ -112,22 +120,48 @@ def read_list(content: bytes, own_codes: Collection[str]) -> ReadList:
             items.append(_item(row))
     if faults:
         raise BrokenList(faults)
-    return ReadList(items, lines, known)
+    _keep_stored_codes(items, lines, imported or {})
+    return ReadList(items, lines, known, skipped)
 
 
-def _rows(content: bytes) -> Iterator[tuple[int, dict[str, str]]]:
-    if len(content) > MAX_BYTES:
-        raise BrokenList([(0, f"more than {MAX_BYTES:,} bytes")])
+def _keep_stored_codes(items: list[dict[str, Any]], lines: dict[str, int], imported: Mapping[str, Owner]) -> None:
+    """Give an item the code under which it was imported before, if only one of the two lists had its leading zeros."""
+    missing = {(bare_number(code), owner): code for code, owner in imported.items() if code not in lines}
+    for item in items if missing else ():
+        code, bare = item["code"], bare_number(item["code"])
+        if bare and code not in imported:
+            stored = missing.get((bare, (item["department"], item["region"])), "")
+            if stored == bare or (stored.isdigit() and code.isdigit()):
+                del missing[bare, imported[stored]]
+                item["code"], lines[stored] = stored, lines[code]
+
+
+def _rows(content: bytes, skipped: list[tuple[int, str]]) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the rows of the list. They are all read first, so that a list that is too long is refused at once."""
+    found: list[tuple[int, dict[str, str]]] = []
     try:
         header, rows = _find_header(content)
-        for count, (line, cells) in enumerate(rows):
-            if count >= MAX_ROWS:
-                raise BrokenList([(line, f"more than {MAX_ROWS:,} rows")])
+        for line, cells in rows:
             # skip repeated headers: a merged header fills two rows, and printed lists have one on each page
-            if cells != header.cells:
-                yield line, header.read(cells)
+            if cells == header.cells:
+                continue
+            if reason := header.reason_to_skip(cells):
+                skipped.append((line, reason))
+            else:
+                found.append((line, header.read(cells)))
+            if max(len(found), len(skipped)) > MAX_ROWS:
+                raise BrokenTable(line, f"more than {MAX_ROWS:,} rows; split the list")
     except BrokenTable as broken:
         raise BrokenList([broken.args]) from broken
+    found.reverse()
+    while found:
+        line, row = found.pop()
+        yield line, row if _LENGTH in row else _cleaned(row)
+
+
+def _cleaned(cells: Mapping[str, str]) -> dict[str, str]:
+    row = {name: typed.characters(cells.get(name, "")) for name in COLUMNS}
+    return row | {name: plain_code(row[name]) for name in ("item_code", "region")}
 
 
 _LENGTH: Final = "\0length"
@@ -149,6 +183,17 @@ class Header:
     def missing(self) -> list[str]:
         return [name for name in COLUMNS if name in self.twice or (name not in self.places and name not in OPTIONAL)]
 
+    def reason_to_skip(self, cells: list[str]) -> str | None:
+        """Return why this line is no row of the list, or None if it is one."""
+        row = self._pick(cells)
+        if not any(map(str.strip, row.values())):
+            return "it has no text in a column of the list"
+        is_item = _REGION.fullmatch(row.get("region", "").strip()) or row.get("kind", "").strip() in KINDS
+        return FOOTER if not is_item and is_footer(cells) else None
+
+    def _pick(self, cells: list[str]) -> dict[str, str]:
+        return {name: cells[place] for name, place in self.places.items() if place < len(cells)}
+
     def read(self, cells: list[str]) -> dict[str, str]:
         """Return the cells of one row by the names of the columns.
 
@@ -158,10 +203,7 @@ class Header:
         least = max(place for name, place in self.places.items() if name not in OPTIONAL) + 1
         if self.is_text and (len(cells) < least or any(map(str.strip, cells[len(self.cells) :]))):
             return {_LENGTH: f"this line has {len(cells)} cells, but the header has {len(self.cells)}"}
-        row = dict.fromkeys(COLUMNS, "") | {
-            name: typed.characters(cells[place]) for name, place in self.places.items() if place < len(cells)
-        }
-        return row | {name: plain_code(row[name]) for name in ("item_code", "region")}
+        return self._pick(cells)
 
 
 def _find_header(content: bytes) -> tuple[Header, Iterator[Row]]:

@@ -3,33 +3,35 @@ Excel."""
 
 from __future__ import annotations
 
+import re
 import zipfile
 from collections.abc import Iterator
 from typing import Final
 from xml.etree.ElementTree import Element, iterparse
 
-from services.cases.catalogue.workbooks import Cells, Range, text_of_number, with_merged
+from services.cases.catalogue.number_formats import text_of_duration, text_of_percentage, with_zeros
+from services.cases.catalogue.workbooks import Cells, Range, Sheet, text_of_iso_date, with_merged
 
 _PART: Final = "content.xml"
 _TABLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 _TEXT: Final = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
 _OFFICE: Final = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 _STYLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
+_DURATION: Final = re.compile(r"PT([0-9]+)H([0-9]+)M([0-9.]+)S")
 
 
 def is_one(packed: zipfile.ZipFile) -> bool:
     return _PART in packed.namelist()
 
 
-def sheets(packed: zipfile.ZipFile) -> Iterator[Iterator[tuple[int, Cells]]]:
-    """Yield the rows of each visible sheet. Each row comes with its number, and rows without any text are left out."""
+def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
     hidden: set[str | None] = set()
-    styles: list[str | None] = []
+    found: list[tuple[str, str | None]] = []
     merged: list[list[Range]] = []
     number = 1
     for event, element in _parse(packed):
         if event == "start" and element.tag == f"{_TABLE}table":
-            styles.append(element.get(f"{_TABLE}style-name"))
+            found.append((element.get(f"{_TABLE}name", ""), element.get(f"{_TABLE}style-name")))
             merged.append([])
             number = 1
         elif event == "end" and element.tag == f"{_STYLE}style":
@@ -39,9 +41,8 @@ def sheets(packed: zipfile.ZipFile) -> Iterator[Iterator[tuple[int, Cells]]]:
             merged[-1] += _merged_in(element, number)
             number += _count(element, "number-rows-repeated")
             element.clear()
-    for place, style in enumerate(styles):
-        if style not in hidden:
-            yield with_merged(_rows(packed, place), merged[place])
+    for place, (name, style) in enumerate(found):
+        yield Sheet(name, None if style in hidden else with_merged(_rows(packed, place), merged[place]))
 
 
 def _merged_in(row: Element, number: int) -> Iterator[Range]:
@@ -84,9 +85,15 @@ def _cells(row: Element) -> Cells:
 
 
 def _text_of(cell: Element) -> str:
+    shown = "\n".join("".join(line.itertext()) for line in cell if line.tag == f"{_TEXT}p")
     if number := cell.get(f"{_OFFICE}value"):
-        return text_of_number(float(number))
-    return "\n".join("".join(line.itertext()) for line in cell if line.tag == f"{_TEXT}p")
+        is_percentage = cell.get(f"{_OFFICE}value-type") == "percentage"
+        return text_of_percentage(float(number)) if is_percentage else with_zeros(float(number), shown)
+    if day := cell.get(f"{_OFFICE}date-value"):
+        return text_of_iso_date(day)
+    if found := _DURATION.fullmatch(cell.get(f"{_OFFICE}time-value", "")):
+        return text_of_duration(int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3]))
+    return shown
 
 
 def _parse(packed: zipfile.ZipFile) -> Iterator[tuple[str, Element]]:

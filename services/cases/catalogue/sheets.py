@@ -8,18 +8,22 @@ import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, Final
 
 from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum, ZipError
 
 from contracts.encodings import decode
 from services.cases.catalogue import open_documents, workbooks
-from services.cases.catalogue.workbooks import Cells, Range, text_of_number, with_merged
+from services.cases.catalogue.number_formats import text_of_moment, text_of_number
+from services.cases.catalogue.workbooks import Cells, Range, Sheet, with_merged
 
 Row = tuple[int, list[str]]
 """The number of the line or row, counted from 1, and the texts of its cells."""
 
 SEPARATORS: Final = (",", "\t", ";", "|")
+MAX_BYTES: Final = 50_000_000
+"""The maximum size of a list's file."""
 MOST_UNPACKED: Final = 1_000_000_000
 _WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 
@@ -32,11 +36,14 @@ class BrokenTable(ValueError):
 class Table:
     """One possible reading of a file. `is_text` says that the table comes from a text file, not from a workbook.
 
-    In a text file one missing separator moves all cells after it. In a workbook each cell has its column.
+    In a text file one missing separator moves all cells after it. In a workbook each cell has its column. `name` is that
+    of a workbook's sheet. A hidden sheet has no rows.
     """
 
     rows: Iterator[Row]
     is_text: bool
+    name: str = ""
+    is_hidden: bool = False
 
 
 def tables(content: bytes) -> Iterator[Table]:
@@ -44,8 +51,11 @@ def tables(content: bytes) -> Iterator[Table]:
 
     Raise `BrokenTable` if the file cannot be read at all.
     """
+    if len(content) > MAX_BYTES:
+        raise BrokenTable(0, f"the file has more than {MAX_BYTES:,} bytes; split the list")
     if content.startswith(_WORKBOOKS):
-        yield from (Table(rows, is_text=False) for rows in _sheets(content))
+        for name, rows in _sheets(content):
+            yield Table(_rows(rows or iter(())), is_text=False, name=name, is_hidden=rows is None)
         return
     try:
         text = decode(content)
@@ -73,19 +83,19 @@ def _lines(encoded: bytes, separator: str) -> Iterator[Row]:
         raise BrokenTable(line + 1, f"this is not valid CSV: {error}") from error
 
 
-def _sheets(content: bytes) -> Iterator[Iterator[Row]]:
+def _sheets(content: bytes) -> Iterator[Sheet]:
     with _telling_damage():
         if content.startswith(b"PK"):
             packed = zipfile.ZipFile(io.BytesIO(content))
             _require_small(packed)
             for kind in (workbooks, open_documents):
                 if kind.is_one(packed):
-                    yield from map(_rows, kind.sheets(packed))
+                    yield from kind.sheets(packed)
                     return
         book = CalamineWorkbook.from_filelike(io.BytesIO(content))
         for sheet in book.sheets_metadata:
-            if sheet.visible == SheetVisibleEnum.Visible:
-                yield _rows(_rows_of_other_formats(book.get_sheet_by_name(sheet.name)))
+            is_visible = sheet.visible == SheetVisibleEnum.Visible
+            yield Sheet(sheet.name, _rows_of_other_formats(book.get_sheet_by_name(sheet.name)) if is_visible else None)
 
 
 @contextmanager
@@ -121,4 +131,6 @@ def _rows_of_other_formats(sheet: CalamineSheet) -> Iterator[tuple[int, Cells]]:
 
 
 def _text(cell: Any) -> str:
+    if isinstance(cell, datetime):
+        return text_of_moment(cell)
     return text_of_number(cell) if isinstance(cell, float) else str(cell)

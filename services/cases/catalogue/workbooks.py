@@ -12,8 +12,11 @@ import zipfile
 import zlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import IO, Final
+from datetime import datetime
+from typing import IO, Final, NamedTuple
 from xml.etree.ElementTree import Element, ParseError, iterparse
+
+from services.cases.catalogue.number_formats import BUILT_IN, Format, read_format, text_of_moment, text_of_number
 
 Cells = dict[int, str]
 """The texts of a row, by the column's number, which begins at 0."""
@@ -27,11 +30,21 @@ _LONGEST_TAG: Final = 200
 _PIECE: Final = 1 << 20
 _ESCAPED = re.compile("_x([0-9A-Fa-f]{4})_")
 """The notation for characters that XML cannot contain, such as the end of a line in Windows (22.4.2.4)."""
-_EXACT: Final = 10**15
-"""From this number on, a number in a workbook may be wrong.
 
-Excel keeps only 15 digits of a number and replaces the others by zeros.
-"""
+
+class Sheet(NamedTuple):
+    """A sheet of a workbook. Each row comes with its number, and rows without any text are left out. A hidden sheet has
+    no `rows`."""
+
+    name: str
+    rows: Iterator[tuple[int, Cells]] | None
+
+
+class _Shared(NamedTuple):
+    """What the cells of all sheets refer to by an index: texts, and the number format of each style."""
+
+    texts: list[str]
+    formats: dict[str, Format]
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -47,8 +60,8 @@ def is_one(packed: zipfile.ZipFile) -> bool:
     return any(map(_names(_MAIN_PART), packed.namelist()))
 
 
-def sheets(packed: zipfile.ZipFile) -> Iterator[Iterator[tuple[int, Cells]]]:
-    """Yield the rows of each visible sheet. Each row comes with its number, and rows without any text are left out.
+def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
+    """Yield each sheet.
 
     Raise one of `DAMAGED` if the workbook cannot be read.
     """
@@ -62,16 +75,24 @@ def sheets(packed: zipfile.ZipFile) -> Iterator[Iterator[tuple[int, Cells]]]:
         if kind == "sharedStrings"
         for each in _elements(packed, part, "sst", "si")
     ]
+    styles = next((part for kind, part in parts.values() if kind == "styles"), "")
+    shared = _Shared(texts, _formats(packed, styles) if any(map(_names(styles), packed.namelist())) else {})
     for sheet in list(_elements(packed, _MAIN_PART, "sheets", "sheet")):
         kind, part = parts[next((value for name, value in sheet.items() if name.endswith("}id")), "")]
-        if kind == "worksheet" and sheet.get("state", "visible") == "visible":
-            yield with_merged(_rows(packed, part, texts), _merged_ranges(packed, part))
+        if kind == "worksheet":
+            is_visible = sheet.get("state", "visible") == "visible"
+            rows = with_merged(_rows(packed, part, shared), _merged_ranges(packed, part)) if is_visible else None
+            yield Sheet(sheet.get("name", ""), rows)
 
 
-def text_of_number(number: float) -> str:
-    """Return the number of a cell as a CSV file would have it. So one check finds rounded numbers in both kinds of
-    files. Dates and times are numbers, too: the days since the end of 1899."""
-    return f"{number:.0f}" if number.is_integer() and abs(number) < _EXACT else f"{number:.15G}"
+def _formats(packed: zipfile.ZipFile, part: str) -> dict[str, Format]:
+    settings = list(_elements(packed, _MAIN_PART, "workbook", "workbookPr"))
+    is_1904 = any(each.get("date1904") in ("1", "true") for each in settings)
+    own = _elements(packed, part, "numFmts", "numFmt")
+    codes = BUILT_IN | {int(each.attrib["numFmtId"]): each.get("formatCode", "") for each in own}
+    formats = {key: read_format(code, is_1904=is_1904) for key, code in codes.items()}
+    used = (int(each.get("numFmtId", 0)) for each in _elements(packed, part, "cellXfs", "xf"))
+    return {str(style): formats[key] for style, key in enumerate(used) if key in formats}
 
 
 def with_merged(rows: Iterator[tuple[int, Cells]], ranges: list[Range]) -> Iterator[tuple[int, Cells]]:
@@ -92,7 +113,7 @@ def with_merged(rows: Iterator[tuple[int, Cells]], ranges: list[Range]) -> Itera
         yield number, cells
 
 
-def _rows(packed: zipfile.ZipFile, part: str, texts: list[str]) -> Iterator[tuple[int, Cells]]:
+def _rows(packed: zipfile.ZipFile, part: str, shared: _Shared) -> Iterator[tuple[int, Cells]]:
     number = 0
     for row in _elements(packed, part, "sheetData", "row"):
         number = int(row.get("r", number + 1))
@@ -100,13 +121,13 @@ def _rows(packed: zipfile.ZipFile, part: str, texts: list[str]) -> Iterator[tupl
         for cell in row:
             column = _place(cell.attrib["r"])[1] if "r" in cell.attrib else column + 1
             # most cells of a formatted sheet have no text
-            if len(cell) and (text := _text_of_cell(cell, texts)).strip():
+            if len(cell) and (text := _text_of_cell(cell, shared)).strip():
                 cells[column] = text
         if cells:
             yield number, cells
 
 
-def _text_of_cell(cell: Element, texts: list[str]) -> str:
+def _text_of_cell(cell: Element, shared: _Shared) -> str:
     kind, value = cell.get("t", "n"), None
     for part in cell:
         if part.tag.endswith("}is"):
@@ -116,8 +137,18 @@ def _text_of_cell(cell: Element, texts: list[str]) -> str:
     if value is None or kind == "e":
         return ""
     if kind == "s":
-        return texts[int(value)]
-    return text_of_number(float(value)) if kind == "n" else _unescaped(value)
+        return shared.texts[int(value)]
+    if kind == "n":
+        return shared.formats.get(cell.get("s", "0"), text_of_number)(float(value))
+    return text_of_iso_date(value) if kind == "d" else _unescaped(value)
+
+
+def text_of_iso_date(value: str) -> str:
+    """Return a date that a workbook has as a text, in the same notation as those that it has as numbers."""
+    try:
+        return text_of_moment(datetime.fromisoformat(value).replace(tzinfo=None))
+    except ValueError:
+        return value
 
 
 def _text_of(element: Element) -> str:
