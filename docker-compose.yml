@@ -512,6 +512,7 @@ services:
       <<:
         - *environment
         - *way-out
+        - *files
         - *cookie-keys
         - *cases-keys
         - *webhook-keys

@@ -13,6 +13,9 @@ MAX_SENT: Final = 50 * 1024 * 1024
 """The largest size, in bytes, of a picture when it is sent. The gateway then shrinks it to the size that its document
 needs."""
 
+UNCHECKED_AT_ONCE: Final = 20
+"""How many unchecked files the gateway gets with one call. If it gets so many, more may be waiting."""
+
 PDF, JPEG, PNG, DOCX, OFD = "pdf", "jpeg", "png", "docx", "ofd"
 XLSX, PPTX, MP4 = "xlsx", "pptx", "mp4"
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from contracts.actors import SYSTEM
 from contracts.errors import ServiceError
-from contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES
+from contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_ONCE
 from gateway import metrics
 from gateway.files import apart, covers, inspection, pdf
 from gateway.files.fitting import fitted
@@ -42,7 +42,7 @@ class Checker:
         self._store = store
         self._scanner = scanner
         self._slots = asyncio.Semaphore(AT_ONCE)
-        self._under_way: set[asyncio.Task[None]] = set()
+        self._under_way: set[asyncio.Task[bool]] = set()
 
     async def check(self, file: dict[str, Any]) -> dict[str, Any] | None:
         """Check and scan a file. Return the outcome for `cases`, or `None` if the file could not be checked.
@@ -152,8 +152,12 @@ class Checker:
 
     async def work(self) -> None:
         """Check the files whose check was interrupted, and remove files from the store that nobody needs any more."""
-        for file in await self._rpc.by(SYSTEM).call(cases.take_unchecked):
-            await self._check_and_tell(file)
+        has_more = True
+        while has_more:
+            files = await self._rpc.by(SYSTEM).call(cases.take_unchecked)
+            checked = [file for file in files if await self._check_and_tell(file)]
+            # an import of cases brings thousands of files. A failed check ends this, because the scanner may be down
+            has_more = len(checked) >= UNCHECKED_AT_ONCE
         await self._remove(cases.take_unwanted, cases.forget_attachments)
         await self._remove(notify.take_unused_files, notify.forget_files)
         await self._remove(rating.take_unused_pictures, rating.forget_pictures)
@@ -172,12 +176,14 @@ class Checker:
         if gone:
             await self._rpc.by(SYSTEM).call(forget, gone)
 
-    async def _check_and_tell(self, file: dict[str, Any]) -> None:
+    async def _check_and_tell(self, file: dict[str, Any]) -> bool:
+        """Return whether the file could be checked."""
         outcome = await self.check(file)
         if outcome is None:
-            return
+            return False
         with suppress(ServiceError, *STORE_AWAY):
             await self._rpc.by(SYSTEM).call(cases.save_checked, file["id"], outcome)
             if "part" in outcome:
                 for name, _ in file["parts"]:
                     await in_thread(self._store.remove_part, file["id"], name)
+        return True

@@ -38,6 +38,7 @@ from deploy.check import __main__ as deployment
 from deploy.check import compose, kubernetes, prometheus, settings_table
 from deploy.check.kustomize import Document, containers, pod_template, render
 from deploy.check.settings_table import settings_class, settings_read_by
+from gateway.files.settings import FileSettings
 from gateway.main import KEEP_ALIVE_SECONDS
 from onehall.local import broker
 from onehall.local.environment import is_ours, load_secrets
@@ -203,7 +204,9 @@ def test_compose_shows_own_files_to_every_process_with_a_setting_that_names_one(
 
 
 @pytest.mark.parametrize(
-    "settings", [OperatorSettings, RegistrySettings, TakeOverSettings], ids=lambda settings: settings.__name__
+    "settings",
+    [OperatorSettings, RegistrySettings, TakeOverSettings, FileSettings],
+    ids=lambda settings: settings.__name__,
 )
 def test_compose_hands_on_every_setting_that_the_command_line_reads(settings: type[BaseSettings]) -> None:
     assert settings_read_by(settings).keys() - compose_environment("onehall").keys() == set()

@@ -5,23 +5,29 @@ from __future__ import annotations
 import csv
 import io
 import secrets
+import sys
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
 import pytest
+from PIL import Image
 from sqlalchemy import text
 
+import cli.progress
 import cli.taking_over
-from contracts.actors import Actor
+from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput
+from gateway.files.store import FileStore
 from services.cases import commands, queries
+from services.cases.attachments import commands as attachments
 from services.cases.cross_region import places
-from services.cases.handling import timing
+from services.cases.handling import staff, timing
 from services.cases.lists import queries as lists
 from services.cases.references.store import find_cases
 from tests.command_line import call_command
 from tests.former_systems import TABLES, FormerSystem, when
 from tests.integration.identity_driver import BASE, COOKIE_KEY
+from tests.processes import wait_until
 from tests.seals import KEY
 from tests.transactions import SHIPPED, opened
 
@@ -51,6 +57,7 @@ def run(seeded, cases_database, tmp_path):
         "ONEHALL_CASES_DATABASE_URL": cases_database.url,
         "ONEHALL_COOKIE_KEY": COOKIE_KEY,
         "ONEHALL_CASES_KEY": KEY,
+        "ONEHALL_FILES_URL": (tmp_path / "store").as_uri(),
     }
 
     def run(system, *options):
@@ -82,6 +89,9 @@ def test_a_dry_run_says_what_would_happen_and_changes_nothing(run, system, numbe
     assert f"{ACCEPT}.csv:3: apply_date" in said
     assert "1 cases would be taken over" in said
     assert "1 of residence-permit lack the answer form.current_address" in said
+    assert "1 of residence-permit lack the photo" in said
+    assert "2 rows of cases were read" in said
+    assert "1 rows have faults" in said
     assert (count(seeded, "accounts"), count(cases_database, "cases")) == before
 
 
@@ -242,3 +252,88 @@ def test_equal_answers_are_found_in_cases_that_were_taken_over(run, system, numb
     with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
         repeats = queries.get_case(tx, listed[f"{number}-1"])["repeats"]
     assert [each["number"] for each in repeats] == [listed[f"{number}-2"]]
+
+
+@pytest.mark.parametrize("other", [{"applyer_page_code": "11010519491231002X"}, {"applyer_name": "张晓兰"}])
+def test_the_case_of_another_person_was_not_here_before(run, system, number, other):
+    system.add(number)
+    assert run(system)[0] == 0
+    system.tables[ACCEPT][0] |= other
+    code, listed, report = run(system)
+    assert (code, listed) == (1, {})
+    assert "of a person with another name or ID number" in report
+
+
+def test_a_case_that_was_stored_without_its_zeros_is_recognised(run, system):
+    bare = str(10**11 + secrets.randbelow(10**11))
+    system.add(bare)
+    here = run(system)[1][bare]
+    system.tables[ACCEPT][0]["project_no"] = f"00{bare}"
+    assert run(system)[:2] == (0, {f"00{bare}": here})
+    system.tables[ACCEPT][0]["applyer_name"] = "张晓兰"
+    assert run(system)[1][f"00{bare}"] != here
+
+
+def test_assignees_and_remarks_are_taken_over(run, system, number, cases_database, monkeypatch):
+    monkeypatch.setitem(TABLES, ACCEPT, (*TABLES[ACCEPT], "承办人", "备注", "办件状态"))
+    with opened(cases_database, actor=OFFICER, now=system.now, places=places.read()) as tx:
+        staff.save_own_name(tx, "李敏")
+    system.add(f"{number}-1", 承办人="李　敏", 备注="行动不便", 办件状态="在办")
+    system.add(f"{number}-2", 承办人="赵六", 备注="无", 办件状态="在办")
+    assert "在办 → accepted, 2" in run(system, "--dry-run")[2]
+    code, listed, report = run(system)
+    assert code == 0, report
+    assert "1 of the assignee 赵六 stay unassigned" in report
+    statement = "SELECT assignee, text FROM cases JOIN case_notes USING (number) WHERE number = ANY (:n) ORDER BY id"
+    assert rows(cases_database, statement, n=list(listed.values())) == [
+        *(("eve", "承办人：李敏"), ("eve", "备注：行动不便"), (None, "承办人：赵六")),
+    ]
+
+
+def test_files_come_with_their_cases_once_and_wait_for_the_check(run, system, number, cases_database, tmp_path):
+    folder = tmp_path / "scans"
+    folder.mkdir()
+    for each in (1, 2):
+        system.add(f"{number}-{each}")
+    Image.new("RGB", (400, 500)).save(folder / f"{number}-1.jpg")
+    (folder / f"{number}-2.jpg").write_text("no picture")
+    (folder / "unknown.jpg").touch()
+    report = run(system, "--dry-run", "--files", str(folder))[2]
+    assert "Files: 1 would be imported, 1 have faults, 1 skipped" in report
+    assert "1 of residence-permit lack the photo" in report
+    code, listed, report = run(system, "--files", str(folder))
+    assert (code, len(listed)) == (1, 2)
+    assert f"{number}-2.jpg: the file is refused" in report
+    Image.new("RGB", (400, 500)).save(folder / f"{number}-2.jpg")
+    code, _, report = run(system, "--files", str(folder))
+    assert code == 0
+    assert "Files: 1 were here before, 1 imported, 1 skipped" in report
+    with opened(cases_database, actor=SYSTEM, now=system.now) as tx:
+        first, second = attachments.take_unchecked(tx)
+        attachments.save_checked(tx, second["id"], {"fault": "virus"})
+    assert (first["document"], first["status"], first["is_printed"]) == ("photo", "received", True)
+    stored = b"".join(FileStore((tmp_path / "store").as_uri()).chunks(first["id"], first["parts"]))
+    assert stored == (folder / first["name"]).read_bytes()
+    assert "has refused the file (virus)" in run(system, "--files", str(folder))[2]
+
+
+def test_a_long_run_shows_its_progress_also_in_a_log(run, system, number, monkeypatch):
+    system.add(number)
+    prepare = cli.taking_over.commands.prepare
+
+    def slowly(*arguments):
+        wait_until("progress is shown", lambda: b"0 of 1 running cases done" in sys.stderr.buffer.getvalue())
+        return prepare(*arguments)
+
+    monkeypatch.setattr(cli.progress, "INTERVAL", 0.01)
+    monkeypatch.setattr(cli.taking_over.commands, "prepare", slowly)
+    assert run(system)[0] == 0
+
+
+@pytest.mark.parametrize("limit", ["files.MAX_ROWS", "sheets.MAX_BYTES"])
+def test_files_beyond_a_limit_are_refused(run, system, number, monkeypatch, limit):
+    system.add(number)
+    monkeypatch.setattr(f"cli.taking_over.{limit}", 0)
+    code, listed, report = run(system)
+    assert (code, listed) == (2, {})
+    assert "Export the tables in parts" in report

@@ -4,17 +4,20 @@ import io
 import re
 import tracemalloc
 import zipfile
+from datetime import datetime
 from xml.sax.saxutils import escape
 
 import openpyxl
 import pytest
 from openpyxl.styles import Border, Font, Side
+from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
 from contracts.filters import is_part
-from services.cases.catalogue import schema
+from services.cases.catalogue import importing, schema
 from services.cases.catalogue.departments import department_of
 from services.cases.catalogue.importing import BrokenList, read_list
 from services.cases.catalogue.script import to_simplified, to_traditional
+from services.cases.catalogue.sheets import tables
 from tests.official_lists import HEADER, as_csv, as_workbook, rows, saved
 
 
@@ -395,6 +398,81 @@ def test_merged_cells_of_libreoffice():
     lines = [line(table[0], first), *(line(row, covered.format(1)) for row in table[1:])]
     content = as_open_document(("yes", "".join([title, empty, line(header), *lines])))
     assert read_list(content, ()).items == read_list(as_csv(records), ()).items
+
+
+SHOWN = (
+    (45366, "mm-dd-yy", "2024-03-15"),
+    (45366.75, 'yyyy"年"m"月"d"日";@', "2024-03-15 18:00:00"),
+    (45366, "[$-F800]dddd\\,\\ mmmm\\ dd\\,\\ yyyy", "2024-03-15"),
+    (45366.5, "h:mm", "2024-03-15 12:00:00"),
+    (45366.5, "yyyy-mm-dd hh:mm:ss.000", "2024-03-15 12:00:00"),
+    (0.375, "h:mm", "09:00"),
+    (20240315, "yyyy-mm-dd", "20240315"),
+    (20240315, "0000-00-00", "2024-03-15"),
+    (123, "000000", "000123"),
+    (1234567, "000000", "1234567"),
+    (123, '"JZ-"00000', "JZ-00123"),
+    (8262345678, "0000\\-0000000", "0826-2345678"),
+    (12.345, "0.0", "12.345"),
+    (12.5, "000", "12.5"),
+    (1234, '"¥"#,##0.00', "1234"),
+    (12, '0"days"', "12"),
+    (12, "0_);[Red]\\(0\\)", "12"),
+    (12, "General", "12"),
+    (511602000000, "0.00E+00", "511602000000"),
+    (511602202600000000, "000000000000000000", "5.116022026E+17"),
+    (0.155, "0%", "15.5%"),
+)
+
+
+def cells_of(content):
+    return [cells[0] for _, cells in next(tables(content)).rows]
+
+
+def test_a_cell_is_read_as_excel_shows_it_and_loses_nothing():
+    book = openpyxl.Workbook()
+    for line, (value, number_format, _) in enumerate(SHOWN, 1):
+        book.active.cell(line, 1, value).number_format = number_format
+    assert cells_of(saved(book)) == [shown for _, _, shown in SHOWN]
+
+
+def test_days_may_count_from_1904():
+    book = openpyxl.Workbook()
+    book.epoch = CALENDAR_MAC_1904
+    book.active.append([datetime.fromisoformat("2024-03-15 08:05:09")])
+    assert cells_of(saved(book)) == ["2024-03-15 08:05:09"]
+
+
+def test_cells_of_libreoffice_keep_their_zeros_and_times():
+    cells = (("value='123'", "000123"), ("value='12.345'", "12.3"), ("date-value='2024-03-15T08:05:00'", "03/15/24"))
+    cells += (("time-value='PT1088796H00M00S'", "12:00"),)
+    line = "<table:table-row><table:table-cell office:{}><text:p>{}</text:p></table:table-cell></table:table-row>"
+    content = as_open_document(("yes", "".join(line.format(*each) for each in cells)))
+    assert cells_of(content) == ["000123", "12.345", "2024-03-15 08:05:00", "2024-03-15 12:00:00"]
+
+
+@pytest.mark.parametrize("saved_as", [as_text, lambda table: as_workbook(table, "A6:G6")])
+def test_totals_and_signatures_are_no_items(saved_as):
+    records = rows(3)
+    records[2] |= {"name": "负责人 变更"}
+    below = [["合计", "3"], ["制表人：蒋丽"], ["", "", "广安区民政局（盖章）"], ["", "", "2026年10月8日"]]
+    read = read_list(saved_as([*table_of(records), *below]), ())
+    assert read.items == read_list(as_csv(records), ()).items
+    assert [line for line, _ in read.skipped] == [5, 6, 7, 8]
+
+
+def test_an_item_that_was_stored_without_its_zeros_is_recognised():
+    content = as_csv([rows(1)[0] | {"item_code": "000123"}])
+    (item,) = read_list(content, ()).items
+    assert read_list(content, (), {"123": (item["department"], item["region"])}).items == [item | {"code": "123"}]
+    assert read_list(content, (), {"123": ("another", item["region"])}).items == [item]
+
+
+def test_a_list_that_is_too_long_is_refused_before_any_row_is_checked(monkeypatch):
+    monkeypatch.setattr(importing, "MAX_ROWS", 3)
+    assert len(read_list(as_csv(rows(3)) + "合计,3".encode(), ()).items) == 3
+    monkeypatch.setattr(importing, "_faults_of", None)
+    assert faults_of(as_csv(rows(4))) == [(5, "more than 3 rows; split the list")]
 
 
 def test_a_web_page_that_is_called_a_workbook_says_what_to_do():

@@ -2,21 +2,28 @@
 
 import json
 from datetime import UTC, date, datetime, timedelta
+from pathlib import Path
 
 import openpyxl
 import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
 from chassis.working_days import WEEKDAYS, day_of
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.sheets import tables
 from services.cases.taking_over import columns as explained
+from services.cases.taking_over import files as former_files
+from services.cases.taking_over import folders
 from services.cases.taking_over.answers import answers_of
 from services.cases.taking_over.columns import BrokenColumns, Columns
 from services.cases.taking_over.files import read
 from services.cases.taking_over.items import Items
 from services.cases.taking_over.running import find_running
+from services.cases.taking_over.state_words import NEGATED, state
+from services.cases.taking_over.tables import TABLES as COLUMNS
 from services.cases.taking_over.taken import take
-from services.cases.taking_over.values import moment, state
+from services.cases.taking_over.values import moment
 from services.cases.work.clock import OVERDUE, RULES
 from tests.former_systems import NOW, TABLES, FormerSystem, as_csv, when
 from tests.official_lists import as_workbook, saved
@@ -183,6 +190,7 @@ def test_each_fault_is_named_by_file_and_line_without_personal_data(system):
     assert [each.partition(": ")[0] for each in said] == [
         *(f"{ACCEPT}.csv:{line}" for line in (3, 6, 2, 4, 5, 7)),
         f"{PAUSES}.csv:2",
+        f"{ACCEPT}.csv:8",
     ]
     assert "write it like 2026-12-24" in said[2]
     assert "rounded" in said[1]
@@ -408,6 +416,7 @@ def test_other_columns_words_and_services_are_explained_by_a_file(tmp_path):
         ("fields: {a: b}", "`fields`"),
         ("columns: {a: project_number}", "project_number"),
         ("values: {state: ended}", "`values: state`"),
+        ("values: {state: {归档: finished}}", "`finished` is no state"),
         ("columns: {a: b", "line"),
     ],
 )
@@ -447,7 +456,8 @@ def test_two_cases_with_one_number_are_a_fault(system, is_same_person):
     system.add("A1", item="老年人优待证申领", **same)
     said = found(system.files())
     assert list(map(str, said.faults)) == [
-        f"{ACCEPT}.csv:3: project_no A1 is also in line 2, for another case. Both are left out"
+        f"{ACCEPT}.csv:{line}: project_no A1 is also in line {other}, for another case. Both are left out"
+        for line, other in ((2, 3), (3, 2))
     ]
     assert said.running == []
 
@@ -521,3 +531,223 @@ def test_a_correction_that_was_followed_by_work_is_over(system):
     system.put(STEPS, {"project_no": "A1", "process_name": "审核", "event_end_time": when(NOW - timedelta(days=3))})
     case = case_of(system).case
     assert (case.status, case.asked_at, case.due_on) == ("accepted", None, date(2026, 12, 30))
+
+
+# Nothing is lost silently
+
+LISTED = {
+    "办件编号": "JZ0001",
+    "事项名称": "居住证申领",
+    "申请人": "邓秀兰",
+    "身份证号": "11010519491231002X",
+    "申请时间": "2026-12-20",
+    "办件状态": "在办",
+}
+PLACEHOLDERS = (
+    *(
+        "/",
+        "-",
+        "——",
+        "－",
+        "\\",
+        "无",
+        "無",
+        "暂无",
+        "（空）",
+        "未办结",
+        "办理中",
+        "N/A",
+        "#N/A",
+        "NaT",
+        "0",
+        "00:00:00",
+    ),
+    *("1970", "1970-01-01 08:00:00", "1969-12-31T16:00:00Z", "1/1/1970", "19700101", "25569", "1899-12-30", "1900/1/0"),
+    *("1753-01-01", "0001-01-01 00:00:00", "9999", "9999-12-31 23:59:59", "99991231", "2099年12月31日", "  年 月 日"),
+)
+
+
+def listed(*rows, below=""):
+    names = list(dict.fromkeys(name for row in rows for name in (*LISTED, *row)))
+    return {"list.csv": (as_csv(names, [LISTED | row for row in rows]) + below).encode()}
+
+
+def test_a_placeholder_is_empty_in_every_column_of_dates():
+    for mark in PLACEHOLDERS:
+        dates = dict.fromkeys(("办结时间", "受理时间", "承诺办结时间", "form.lived_here_since"), mark)
+        pause = {"project_no": "JZ0001", "special_name": "听证", "special_time": "2026-12-21", "end_time": mark}
+        result = {"project_no": "JZ0001", "result_date": mark, "result_type": "-"}
+        others = {name: as_csv(TABLES[name], [row]).encode() for name, row in ((PAUSES, pause), (RESULTS, result))}
+        result = found(listed(dates | {"办件状态": "挂起"}) | others)
+        assert (result.faults, len(result.running)) == ([], 1), mark
+        (case,), faults = result.running, []
+        assert (day_of(case.submitted_at), case.promised) == (date(2026, 12, 20), None), mark
+        assert [(each.end, each.until) for each in case.pauses] == [(None, None)], mark
+        assert ("lived_here_since" in answers_of(case, faults), faults) == (False, []), mark
+        assert "is empty" in reasons(listed({"申请时间": mark}))[0], mark
+
+
+@pytest.mark.parametrize(("end", "reason"), [("2026-12-22", "is running, but"), ("见备注", "is no date")])
+def test_an_end_date_beside_a_running_state_is_a_fault(end, reason):
+    (fault,) = reasons(listed({"办结时间": end}))
+    assert fault.startswith("list.csv:2: ")
+    assert reason in fault
+
+
+def test_a_result_contradicts_a_running_state_but_not_an_acceptance_or_a_default():
+    results = {"results.csv": "办件编号,办结时间\nJZ0001,2026-12-22\n".encode()}
+    assert "results.csv:2 has its result" in reasons(listed({}) | results)[0]
+    for word in ("已受理", ""):
+        result = found(listed({"办件状态": word}) | results, Columns(always={"state": "accepted"}))
+        assert [str(each) for each in result.remarks] == ["list.csv:2: left out, ended: result in results.csv:2"]
+
+
+def test_a_negation_is_never_read_by_a_part_of_the_word():
+    ended = ("不受理", "拒绝受理", "拒絕受理", "受理不通过", "审查不通过", "已办结（不予许可）")
+    assert {state(each) for each in ended} == {"ended"}
+    unknown = (
+        "无需补正",
+        "無需補正",
+        "解除挂起",
+        "恢复受理",
+        "受理驳回",
+        "未通过审查",
+        "暂不受理",
+        "不予撤回",
+        "未发证",
+    )
+    unknown += ("撤销挂起", "取消暂停", "特别程序结束", "受理失败")
+    assert [each for each in unknown if state(each)] == []
+
+
+def test_words_for_states_are_counted_as_the_file_has_them():
+    files = listed({}, {}, {"办件状态": "解除挂起"}, {"办件状态": "驳回"})
+    export = read(files.items(), Columns(values={"state": {"解除挂起": "accepted"}}))
+    assert export.count_states() == {("在办", "accepted"): 2, ("解除挂起", "accepted"): 1, ("驳回", None): 1}
+
+
+def test_a_negation_in_another_table_is_respected(system):
+    system.add("A1")
+    system.put(
+        PAUSES, {"project_no": "A1", "special_name": "听证", "special_reason": "无需补正", "special_time": when(NOW)}
+    )
+    papers = {f"{PAPERS}.csv": "办件编号,材料名称,是否收取\nA1,户口簿,未收取\n".encode()}
+    (case,) = found(system.files() | papers).running
+    assert (case.pauses[0].kind, case.papers) == ("suspended", {})
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "合计,1 件",
+        "共 1 条记录",
+        "制表人：蒋丽,,,审核人：李四",
+        "(1 行受影响)",
+        ",,,,广安区民政局,2026年12月24日",
+        "注：以系统为准",
+    ],
+)
+def test_totals_and_signatures_below_a_table_are_no_rows(line):
+    results = {"results.csv": f"办件编号,办结时间,a,b,c,d\n{line}\n".encode()}
+    result = found(listed({}, below=line) | results)
+    assert (result.rows, len(result.running), result.faults, result.doubts) == (1, 1, [], [])
+    assert {("list.csv", 3), ("results.csv", 2)} <= {each[:2] for each in result.remarks}
+
+
+@pytest.mark.parametrize("since", [date(2024, 3, 15), datetime(2024, 3, 15, 9, 30), "2024-03-15 00:00:00"])  # noqa: DTZ001
+def test_a_date_of_a_workbook_answers_a_question(since):
+    row = LISTED | {"form.lived_here_since": since}
+    (case,) = found({"list.xlsx": as_workbook([list(row), list(row.values())])}).running
+    assert answers_of(case, [])["lived_here_since"] == "2024-03-15"
+
+
+def test_a_result_finds_its_case_if_only_one_table_has_the_leading_zeros():
+    files = listed({"办件编号": "000123", "办件状态": ""}, {"办件编号": "000124", "办件状态": ""})
+    result = found(files | {"results.csv": "办件编号,办结时间\n123,2026-12-22\n7,2026-12-22\n".encode()})
+    assert [each.number for each in result.running] == ["000124"]
+    assert "results.csv:3: skipped: no case in the list has this project_no" in map(str, result.remarks)
+
+
+def test_sheets_and_columns_that_are_not_imported_are_named():
+    book = openpyxl.Workbook()
+    for name, row in (("a", LISTED | {"科室": "一科"}), ("b", LISTED), ("c", dict(list(LISTED.items())[:3]))):
+        sheet = book.create_sheet(name)
+        sheet.append(list(row))
+        sheet.append(list(row.values()))
+    book["b"].sheet_state = "hidden"
+    result = found({"x.xlsx": saved(book)})
+    assert list(map(str, result.remarks)) == [
+        "x.xlsx[a]: these columns are ignored: 科室",
+        "x.xlsx[b]: skipped: this sheet is hidden",
+    ]
+    assert [each[:2] for each in result.faults] == [("x.xlsx[c]", 1)]
+
+
+def test_too_many_rows_are_refused_before_any_is_interpreted(monkeypatch):
+    monkeypatch.setattr(former_files, "MAX_ROWS", 2)
+    assert found(listed({}, {})).rows == 2
+    monkeypatch.setattr(former_files, "_cleaned", None)
+    with pytest.raises(former_files.TooManyRows):
+        found(listed({}, {}) | {"more.csv": listed({})["list.csv"]})
+
+
+ANY_ROW = st.fixed_dictionaries(
+    {"办件编号": st.sampled_from(["A1", "A2", "A3", "0004", "4", "A5", "", "5.1E+17", "合计"])},
+    optional={
+        "办件状态": st.sampled_from(["", "已办结", "不受理", "解除挂起", "待补正"]),
+        "办结时间": st.sampled_from(["2026-12-22", "soon", *PLACEHOLDERS[:3]]),
+        "申请时间": st.sampled_from(["2026-12-21", "/", "2030-01-01"]),
+        "身份证号": st.sampled_from(["", "911101085923662400"]),
+        "事项名称": st.just("养犬登记"),
+        "同步类型": st.sampled_from(["U", "D"]),
+        "同步时间": st.sampled_from(["2026-12-21", "2026-12-22"]),
+    },
+)
+
+
+@pytest.mark.slow
+@settings(max_examples=100, deadline=None)
+@given(st.lists(ANY_ROW, min_size=1, max_size=8), st.sampled_from(["", "x,y"]), st.sampled_from(["2026-12-21", "soon"]))
+def test_every_row_is_a_case_or_is_named_and_the_counts_add_up(rows, broken, paused):
+    others = {
+        "results.csv": "办件编号,办结时间\nA2,2026-12-22\n".encode(),
+        "pauses.csv": f"办件编号,特别程序开始时间\nA3,{paused}\n".encode(),
+    }
+    result = found(listed(*rows, below=broken) | others)
+    running = [case.row.line for case in result.running]
+    left_out = [each.line for each in result.remarks if each.file == "list.csv" and each.line]
+    failed = {each.line for each in result.faults if each.file == "list.csv"}
+    assert sorted([*running, *left_out, *failed]) == list(range(2, 2 + len(rows) + bool(broken)))
+    assert (result.left_out.total(), result.failed) == (len(left_out), len(failed))
+    assert result.rows == len(running) + len(left_out) + len(failed)
+
+
+def test_files_are_found_by_the_number_of_their_case_and_the_name_of_their_document(tmp_path):
+    expected = {
+        "A-1.jpg": "photo",
+        "A-1_身份证照片.jpg": "identity-card",
+        "A-1/一寸照片.png": "photo",
+        "A-1/身份证/2.jpg": "identity-card",
+        "A-1/ground-proof-2.pdf": "ground-proof",
+        "A-1/材料3.pdf": "ground-proof",
+        "A-1/其他.pdf": None,
+    }
+    for name in (*expected, "A-1-2.jpg", "A-1/Thumbs.db"):
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).touch()
+    folder, item = folders.read_folder(tmp_path, {"A/1"}), SHIPPED.get("residence-permit")
+    documents = {
+        each.path: folders.find_document(item, each.label, {"材料3": "ground-proof"}) for each in folder.files["A/1"]
+    }
+    assert {
+        str(path.relative_to(tmp_path)): getattr(each, "code", None) for path, each in documents.items()
+    } == expected
+    assert folder.others == [tmp_path / "A-1-2.jpg"]
+
+
+def test_the_guide_has_every_known_column_and_word_with_a_negation():
+    guide = (Path(__file__).parents[2] / "docs" / "taking-over.md").read_text()
+    columns = [name for table in COLUMNS.values() for column, names in table.items() for name in (column, *names)]
+    assert [
+        each for each in (*columns, *(word for words in NEGATED.values() for word in words)) if each not in guide
+    ] == []

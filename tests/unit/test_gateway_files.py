@@ -19,7 +19,7 @@ from starlette.responses import StreamingResponse
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, ServiceUnavailable
-from contracts.files import DEFAULT_TYPES, MAX_BYTES, MEDIA_TYPES
+from contracts.files import DEFAULT_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
 from gateway.files import giving, zips
 from gateway.files.checking import Checker
 from gateway.files.inspection import MOST_PIXELS, ending_in, inspect
@@ -497,6 +497,16 @@ def test_what_was_left_over_is_checked_and_what_nobody_wants_removed(store: File
     rpc.calls.clear()
     asyncio.run(Checker(rpc, store, Nobody()).work())  # type: ignore[arg-type]
     assert not rpc.of("cases.save_checked")
+
+
+@pytest.mark.parametrize(("scanner", "calls"), [(ListeningScanner, 2), (Nobody, 1)])
+def test_a_backlog_is_checked_without_pauses_while_the_scanner_works(store: FileStore, scanner, calls) -> None:
+    waiting = {"id": ID, "parts": [list(part) for part in put(store, PDF)], "extension": "pdf", "types": ["pdf"]}
+    batches = iter([[waiting] * UNCHECKED_AT_ONCE, [waiting]])
+    idle = dict.fromkeys(("cases.take_unwanted", "notify.take_unused_files", "rating.take_unused_pictures"), ())
+    rpc = FakeRpc({"cases.take_unchecked": lambda *_: next(batches), "cases.save_checked": None, **idle})
+    asyncio.run(Checker(rpc, store, scanner()).work())  # type: ignore[arg-type]
+    assert len(rpc.of("cases.take_unchecked")) == calls
 
 
 @pytest.mark.parametrize(("types", "is_taken"), [(["pdf"], True), (["jpeg"], False)])

@@ -17,7 +17,7 @@ from contracts.errors import (
     NotPermitted,
     UploadMoved,
 )
-from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, most_sent
+from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
 from services.cases import forms
 from services.cases import store as case_store
 from services.cases.attachments import domain, merging, store
@@ -200,7 +200,7 @@ def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
     """Reserve files whose check was interrupted or must be repeated, and return them. Nobody else gets them until the
     lease ends."""
     _require_platform(tx.actor)
-    taken = store.take_unchecked(tx.session, tx.seals.files, tx.now, CHECK_LEASE, MOST_AT_ONCE)
+    taken = store.take_unchecked(tx.session, tx.seals.files, tx.now, CHECK_LEASE, UNCHECKED_AT_ONCE)
     documents = _documents(tx, taken)
     return [to_check_view(each, documents.get(each.id)) for each in taken]
 

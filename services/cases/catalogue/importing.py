@@ -150,7 +150,7 @@ def _rows(content: bytes, skipped: list[tuple[int, str]]) -> Iterator[tuple[int,
             else:
                 found.append((line, header.read(cells)))
             if max(len(found), len(skipped)) > MAX_ROWS:
-                raise BrokenTable(line, f"more than {MAX_ROWS:,} rows; split the list")
+                raise BrokenList([(line, f"more than {MAX_ROWS:,} rows; split the list")])
     except BrokenTable as broken:
         raise BrokenList([broken.args]) from broken
     found.reverse()

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Final
 from xml.etree.ElementTree import Element, iterparse
 
-from services.cases.catalogue.number_formats import text_of_duration, text_of_percentage, with_zeros
+from services.cases.catalogue.number_formats import read_format, text_of_duration, text_of_percentage, with_zeros
 from services.cases.catalogue.workbooks import Cells, Range, Sheet, text_of_iso_date, with_merged
 
 _PART: Final = "content.xml"
@@ -17,6 +17,8 @@ _TABLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 _TEXT: Final = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
 _OFFICE: Final = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 _STYLE: Final = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
+_DATE: Final = read_format("yyyy-mm-dd")
+_CENTURY: Final = 36_500
 _DURATION: Final = re.compile(r"PT([0-9]+)H([0-9]+)M([0-9.]+)S")
 
 
@@ -92,7 +94,9 @@ def _text_of(cell: Element) -> str:
     if day := cell.get(f"{_OFFICE}date-value"):
         return text_of_iso_date(day)
     if found := _DURATION.fullmatch(cell.get(f"{_OFFICE}time-value", "")):
-        return text_of_duration(int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3]))
+        days = (int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3])) / 86_400
+        # a format that shows only the time of a date makes a duration of more than a century of it
+        return _DATE(days) if days > _CENTURY else text_of_duration(days * 86_400)
     return shown
 
 

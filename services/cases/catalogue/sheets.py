@@ -36,8 +36,8 @@ class BrokenTable(ValueError):
 class Table:
     """One possible reading of a file. `is_text` says that the table comes from a text file, not from a workbook.
 
-    In a text file one missing separator moves all cells after it. In a workbook each cell has its column. `name` is that
-    of a workbook's sheet. A hidden sheet has no rows.
+    In a text file one missing separator moves all cells after it. In a workbook each cell has its column.
+    `name` is that of a workbook's sheet. A hidden sheet has no rows.
     """
 
     rows: Iterator[Row]

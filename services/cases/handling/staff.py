@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from sqlalchemy import text
 
@@ -85,6 +85,7 @@ _COLLEAGUES = Prepared(
     """,  # noqa: S608 - the text is our own
 )
 _IS_COLLEAGUE = text(f"SELECT is_system {_WHO_CAN} AND subject = :subject")
+_OFFICERS = text(f"SELECT subject, name, username {_WHO_CAN} AND NOT is_system")
 _OF_EACH_CASE = (
     _WHO_CAN.replace(":department", "coalesce(cases.handler, cases.department)")
     .replace(":region", "cases.region")
@@ -219,6 +220,18 @@ def list_colleagues(tx: Transaction, case: Case) -> list[dict[str, Any]]:
     values = {"number": case.number, "sequence": case.sequence, "now": tx.now}
     rows = _COLLEAGUES.execute(tx.session, _where(case, tx.now) | values)
     return in_order({**row._mapping, "name": row.name or row.subject} for row in rows)
+
+
+class Officer(NamedTuple):
+    subject: str
+    name: str | None
+    username: str | None
+
+
+def list_officers(tx: Transaction, department: str, region: str) -> list[Officer]:
+    """Return the people to whom cases of this department and region can be assigned."""
+    where = {"department": department, "region": region, "applicant": "", "since": tx.now - REMEMBERED}
+    return [Officer(*row) for row in tx.session.execute(_OFFICERS, where)]
 
 
 def assigned_to_colleague(tx: Transaction, change: Change) -> Change:

@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from chassis.working_days import day_of
 from contracts.identity_documents import birth_date, recognized
 from services.cases import forms
 from services.cases.catalogue.cells import plain_code, word
@@ -13,6 +14,7 @@ from services.cases.catalogue.facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PH
 from services.cases.prefilling.filling import fill, fitting
 from services.cases.taking_over import values
 from services.cases.taking_over.former import FormerCase
+from services.cases.taking_over.placeholders import is_no_answer
 
 _SOURCE: Final = "former-system"
 _YES: Final = ("是", "有", "true", "1", "yes", "y")
@@ -26,6 +28,8 @@ def answers_of(former: FormerCase, faults: list[str]) -> dict[str, Any]:
     for name, said in former.answers.items():
         if name not in fields:
             faults.append(f"form.{name}: {item.code} has no such field. Its fields are {', '.join(fields)}")
+            continue
+        if _is_date(fields[name], said) and is_no_answer(said, is_birth="birth" in name):
             continue
         found = fitting(item, name, _meant(fields[name], said))
         if found is None:
@@ -51,10 +55,16 @@ def _facts(former: FormerCase) -> Iterator[tuple[str, Any]]:
         yield POSTAL_ADDRESS, said["address"]
 
 
+def _is_date(field: Mapping[str, Any], value: object) -> bool:
+    return field.get("format") == "date" and isinstance(value, str)
+
+
 def _meant(field: Mapping[str, Any], said: Any) -> Any:
     """Return the answer for a word that the form shows for it, such as `female` for 女."""
     if not isinstance(said, str):
         return said
+    if _is_date(field, said) and (at := values.moment(said)):
+        return day_of(at).isoformat()
     if field.get(MARK) in (PHONE, ID_NUMBER):
         return plain_code(said)
     if field.get("type") == "boolean":

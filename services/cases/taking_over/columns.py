@@ -9,9 +9,10 @@ from typing import Any, Final
 
 from chassis import yaml_files
 from services.cases.catalogue.cells import word
-from services.cases.taking_over.tables import ANSWER, KNOWN
+from services.cases.taking_over.state_words import STATES, state
+from services.cases.taking_over.tables import ANSWER, KNOWN, STATE
 
-_PARTS: Final = ("columns", "items", "values", "always")
+_PARTS: Final = ("columns", "items", "values", "always", "documents")
 
 
 class BrokenColumns(ValueError):
@@ -26,12 +27,14 @@ class Columns:
     - `items` maps its codes or names of services to the codes of items here.
     - `values` maps its words in one of our columns to known ones.
     - `always` has values of columns that its list does not have.
+    - `documents` maps the names of its files to the codes of an item's documents.
     """
 
     columns: Mapping[str, str] = field(default_factory=dict)
     items: Mapping[str, str] = field(default_factory=dict)
     values: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     always: Mapping[str, str] = field(default_factory=dict)
+    documents: Mapping[str, str] = field(default_factory=dict)
 
     def meant(self, name: str) -> str | None:
         """Return our name for a column of the former system, or None if it is unknown. A name that begins with `form.`
@@ -65,6 +68,7 @@ def read(path: Path) -> Columns:
         items=_by_word(parts["items"]),
         values={column: _by_word(words) for column, words in parts["values"].items()},
         always={name: str(value) for name, value in parts["always"].items()},
+        documents=_by_word(parts["documents"]),
     )
 
 
@@ -79,6 +83,8 @@ def _faults_in(said: object) -> list[str]:
     parts = {name: said.get(name) or {} for name in _PARTS}
     lists = parts | {f"values: {name}": words for name, words in _items(parts["values"])}
     faults += [f"`{name}` must be lines `theirs: ours`" for name, part in lists.items() if not isinstance(part, dict)]
+    states = [ours for _, ours in _items(dict(_items(parts["values"])).get(STATE))]
+    faults += [f"`{each}` is no state. States are {', '.join(STATES)}" for each in states if state(str(each)) is None]
     named = [ours for _, ours in _items(parts["columns"])]
     named += [name for part in ("values", "always") for name, _ in _items(parts[part])]
     known = f"Columns are {', '.join(sorted(KNOWN))}, and form. with a field of the item"

@@ -4,7 +4,7 @@ duplicates."""
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final, NamedTuple
@@ -22,10 +22,11 @@ from services.cases.reminders import commands as reminders
 from services.cases.repeats.commands import count_filed
 from services.cases.taking_over import contacts, store
 from services.cases.taking_over.answers import answers_of
-from services.cases.taking_over.files import Fault
+from services.cases.taking_over.assignees import Assignees
 from services.cases.taking_over.former import FormerCase
 from services.cases.taking_over.taken import Taken, take
 from services.cases.transaction import Transaction
+from services.cases.work.case import Case
 
 AT_ONCE: Final = 200
 """How many cases one transaction takes over. Nobody else waits for it long."""
@@ -46,87 +47,92 @@ class Pair(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Prepared:
-    """Cases that are ready, and those that were taken over before. `gaps` are the answers that a certificate will need
-    and that the form lacks, each with the item."""
+class Batch:
+    """What has become of some cases. Each is `new`, was `known` from an earlier run, or has `failed` with faults."""
 
-    ready: list[Taken] = field(default_factory=list)
+    new: list[Taken] = field(default_factory=list)
     known: list[Pair] = field(default_factory=list)
-    faults: list[Fault] = field(default_factory=list)
-    gaps: list[tuple[str, str]] = field(default_factory=list)
+    failed: list[tuple[FormerCase, list[str]]] = field(default_factory=list)
 
 
-def prepare(tx: Transaction, cases: Sequence[FormerCase]) -> Prepared:
+Accounts = Mapping[str, Collection[str]]
+"""The accounts that the applicant of each case has here, by the former number."""
+
+
+def prepare(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts) -> Batch:
     """Make the new cases, without saving anything."""
-    found = Prepared()
-    known = _load_known(tx, cases)
-    for former in cases:
-        pair, fault = known.get(_key(former), (None, None))
-        if fault is not None:
-            found.faults.append(former.row.fault(fault))
-        elif pair is not None:
-            found.known.append(pair)
+    batch, assignees = Batch(), Assignees(tx)
+    for former in _list_new(tx, cases, accounts, batch):
+        faults = _faults_of_number(tx, former)
+        form = answers_of(former, faults)
+        if faults:
+            batch.failed.append((former, faults))
         else:
-            _prepare(tx, former, found)
-    return found
+            gaps, calendar = former.item.list_unanswered(form), tx.calendars.of(former.item.region)
+            batch.new.append(assignees.assign(take(former, form, gaps, calendar, tx.rules, tx.now)))
+    return batch
 
 
-def _load_known(tx: Transaction, cases: Sequence[FormerCase]) -> dict[tuple[str, str], tuple[Pair | None, str | None]]:
-    """Return the cases that are here already, by department and former number. If a number belongs to another case,
-    return the reason why it cannot be used."""
-    wanted: dict[str, dict[str, FormerCase]] = {}
+def _list_new(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts, batch: Batch) -> list[FormerCase]:
+    """Return the cases that are not here yet. Add the others to `batch`, and those whose number is in use."""
+    stored = _load_stored(tx, cases)
+    new = []
     for former in cases:
-        wanted.setdefault(former.item.department, {})[former.number] = former
-    pairs = {
+        department, theirs = former.item.department, accounts[former.number]
+        found = [stored[department, each] for each in (former.number, *former.aliases) if (department, each) in stored]
+        if same := next((each for each in found if _is_same(each, former, theirs)), None):
+            batch.known.append(Pair(former.number, same.number))
+        elif other := stored.get((department, former.number)):
+            whose = "" if other.applicant in theirs else ", of a person with another name or ID number"
+            reason = f"project_no {former.number} belongs to another case here, {other.number}{whose}"
+            batch.failed.append((former, [f"{reason}: give one of them another number"]))
+        else:
+            new.append(former)
+    return new
+
+
+def _load_stored(tx: Transaction, cases: Sequence[FormerCase]) -> dict[tuple[str, str], store.Known]:
+    """Return the cases that have the numbers of these, by department and former number."""
+    asked: dict[str, list[str]] = {}
+    for former in cases:
+        asked.setdefault(former.item.department, []).extend((former.number, *former.aliases))
+    numbers = {
         (owner, reference): number
-        for owner, theirs in wanted.items()
+        for owner, theirs in asked.items()
         for reference, number in references.load(tx.session, owner, theirs).items()
     }
-    known = store.load_known(tx.session, pairs.values()) if pairs else {}
-    found: dict[tuple[str, str], tuple[Pair | None, str | None]] = {}
-    for (owner, reference), number in pairs.items():
-        former = wanted[owner][reference]
-        item, submitted_at = known[number]
-        # whoever corrects a file in a spreadsheet loses the seconds of its times
-        is_same = item == former.item.code and _minute(submitted_at) == _minute(former.submitted_at)
-        other = f"project_no {reference} belongs to another case here, {number}: give one of them another number"
-        found[owner, reference] = (Pair(reference, number), None) if is_same else (None, other)
-    return found
+    known = store.load_known(tx.session, numbers.values()) if numbers else {}
+    return {key: known[number] for key, number in numbers.items()}
 
 
-def _prepare(tx: Transaction, former: FormerCase, found: Prepared) -> None:
+def _is_same(known: store.Known, former: FormerCase, accounts: Collection[str]) -> bool:
+    # whoever corrects a file in a spreadsheet loses the seconds of its times
+    is_same_time = _minute(known.submitted_at) == _minute(former.submitted_at)
+    return known.item == former.item.code and is_same_time and known.applicant in accounts
+
+
+def _faults_of_number(tx: Transaction, former: FormerCase) -> list[str]:
     try:
         require_reference(former.number, filing_day(tx.now), [former.document])
     except InvalidInput as wrong:
-        (fault,) = wrong.faults
-        found.faults.append(former.row.fault(_NUMBERS[fault["rule"] == "not"]))
-        return
-    faults: list[str] = []
-    form = answers_of(former, faults)
-    if faults:
-        found.faults.extend(map(former.row.fault, faults))
-        return
-    gaps = former.item.list_unanswered(form)
-    found.gaps.extend((former.item.code, name) for name in gaps)
-    calendar = tx.calendars.of(former.item.region)
-    found.ready.append(take(former, form, gaps, calendar, tx.rules, tx.now))
+        return [_NUMBERS[fault["rule"] == "not"] for fault in wrong.faults]
+    return []
 
 
-def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]) -> list[Pair]:
-    """Save these cases for these accounts, and return their numbers. A case that somebody else has just taken over
-    stays as it is.
+def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]) -> Batch:
+    """Save these cases for these accounts. A case that another run has just taken over stays as it is.
 
     Each case begins with one event that causes no notification. It starts the sequence that later events of the case
     continue.
     """
     store.take_turns(tx.session)
-    there = _load_known(tx, [each.former for each in ready])
-    new = [
-        (each, applicant) for each, applicant in zip(ready, applicants, strict=True) if _key(each.former) not in there
-    ]
+    batch, both = Batch(), list(zip(ready, applicants, strict=True))
+    accounts = {each.former.number: [applicant] for each, applicant in both}
+    missing = {former.number for former in _list_new(tx, [each.former for each in ready], accounts, batch)}
+    new = [(each, applicant) for each, applicant in both if each.former.number in missing]
     numbers = store.next_numbers(tx.session, [filing_day(each.case.submitted_at) for each, _ in new])
     saved = [
-        replace(each, case=replace(each.case, number=number, applicant=applicant))
+        replace(each, case=_numbered(each.case, number, applicant))
         for (each, applicant), number in zip(new, numbers, strict=True)
     ]
     if saved:
@@ -139,18 +145,17 @@ def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]
         outbox.add(tx.session, case.event(CaseTakenOver), sequence=1, actor=SYSTEM)
         reminders.plan(tx, case, each.former.item)
         timing.schedule_next(tx, case)
-    return [
-        *(pair for pair, _ in there.values() if pair is not None),
-        *(Pair(each.former.number, each.case.number) for each in saved),
-    ]
+    return replace(batch, new=saved)
+
+
+def _numbered(case: Case, number: str, applicant: str) -> Case:
+    # nobody may work on their own case
+    assignee = None if case.assignee == applicant else case.assignee
+    return replace(case, number=number, applicant=applicant, assignee=assignee)
 
 
 def _minute(at: datetime) -> datetime:
     return at.replace(second=0, microsecond=0)
-
-
-def _key(former: FormerCase) -> tuple[str, str]:
-    return former.item.department, former.number
 
 
 def _reference(taken: Taken) -> Reference:

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import chain, islice
 from typing import Any, Final, NamedTuple
 
@@ -16,9 +17,15 @@ from contracts import typed
 from contracts.encodings import decode
 from services.cases.catalogue import sheets
 from services.cases.catalogue.sheets import BrokenTable, Table, tables
+from services.cases.taking_over import state_words
 from services.cases.taking_over.columns import Columns
 from services.cases.taking_over.headers import ROWS, Header, find_header
-from services.cases.taking_over.tables import ANSWER, CASES
+from services.cases.taking_over.tables import ANSWER, CASES, STATE
+
+MAX_ROWS: Final = 200_000
+"""The maximum number of rows in all files of a run. They are in memory together."""
+_LIKELY_A_LIST: Final = 3
+"""A sheet with this many known columns is meant as a table, even if a needed one is missing."""
 
 _NOTHING: Final = re.compile(r"(?:\\N|NULL|null|\(null\)|None|(?:0000-00-00|1900[-/]0?1[-/]0?1)(?:[ T][0:.]+)?)?")
 """Matches the ways in which databases write that a cell is empty. SQL Server makes the first day of 1900 of an empty
@@ -28,6 +35,10 @@ _WHOLE: Final = re.compile(r"\A([0-9]+)\.0\Z")
 _WRAPPED: Final = re.compile(r'\s*\{\s*"[^"]*"\s*:\s*(?=\[)')
 """Matches the beginning of a file whose rows are the list in a single object, as some programs export them."""
 _BETWEEN: Final = re.compile(r"[\s,\[\]]*")
+
+
+class TooManyRows(ValueError):
+    """The files have more than `MAX_ROWS` rows."""
 
 
 class Fault(NamedTuple):
@@ -42,11 +53,13 @@ class Fault(NamedTuple):
 
 
 class Row(NamedTuple):
-    """One row: the values of its known columns, without the empty ones. The answers to a form are under `form.`."""
+    """One row: the values of its known columns, without the empty ones. The answers to a form are under `form.`.
+    `state_word` is the state as the file has it."""
 
     file: str
     line: int
     values: Mapping[str, Any]
+    state_word: str = ""
 
     def fault(self, reason: str) -> Fault:
         return Fault(self.file, self.line, reason)
@@ -55,15 +68,22 @@ class Row(NamedTuple):
 @dataclass(frozen=True, slots=True)
 class Export:
     """Everything that was read. `rows` has the rows of each table, also if it has none. `faults` are about files and
-    rows that could not be read. `unknown` are sheets without a meaning here."""
+    rows that could not be read, and `broken_sheets` about lists of cases in a workbook that lack a column. `remarks`
+    name the sheets, columns and lines that are skipped."""
 
     rows: dict[str, list[Row]] = field(default_factory=dict)
     faults: list[Fault] = field(default_factory=list)
-    unknown: list[Fault] = field(default_factory=list)
+    broken_sheets: list[Fault] = field(default_factory=list)
+    remarks: list[Fault] = field(default_factory=list)
+
+    def count_states(self) -> Counter[tuple[str, str | None]]:
+        """Count the cases by the word for their state, and the state as which it is read."""
+        rows = (row for row in self.rows.get(CASES, ()) if row.state_word)
+        return Counter((row.state_word[:40], state_words.state(str(row.values[STATE]))) for row in rows)
 
 
 def read(files: Iterable[tuple[str, bytes]], columns: Columns) -> Export:
-    """Read files, each given by its name and content."""
+    """Read files, each given by its name and content. Raise `TooManyRows` before any row is interpreted."""
     export = Export()
     for name, content in files:
         file = _File(name, columns, export)
@@ -76,7 +96,16 @@ def read(files: Iterable[tuple[str, bytes]], columns: Columns) -> Export:
             file.note(*broken.args)
         except UnicodeDecodeError:
             file.note(0, "the text is damaged; export it again")
+    for table, rows in export.rows.items():
+        for at, row in enumerate(rows):
+            rows[at] = _cleaned(row, columns, is_case=table == CASES)
     return export
+
+
+def _cleaned(row: Row, columns: Columns, *, is_case: bool) -> Row:
+    values = {name: value for name, each in row.values.items() if (value := _value(each)) is not None}
+    state_word = str(values.get(STATE, ""))
+    return Row(row.file, row.line, columns.completed(values, is_case=is_case), state_word)
 
 
 class _Sheet(NamedTuple):
@@ -95,6 +124,16 @@ class _File:
 
     def note(self, line: int, reason: str) -> None:
         self.export.faults.append(Fault(self.name, line, reason))
+        self._require_room()
+
+    def remark(self, line: int, reason: str) -> None:
+        self.export.remarks.append(Fault(self.name, line, reason))
+        self._require_room()
+
+    def _require_room(self) -> None:
+        export = self.export
+        if max(sum(map(len, export.rows.values())), len(export.faults), len(export.remarks)) > MAX_ROWS:
+            raise TooManyRows
 
     def read_tables(self, content: bytes) -> None:
         found = list(self._sheets(content))
@@ -104,12 +143,27 @@ class _File:
         if best.header.missing:
             raise BrokenTable(best.first[best.header.at][0] if best.header.places else 0, best.header.fault)
         # a text is one table, and only one separator is right
-        for sheet in [best] if best.table.is_text else found:
-            if not sheet.header.missing:
+        sheets = [best] if best.table.is_text else [each for each in found if each.first or each.table.is_hidden]
+        has_several = sum(bool(each.first) for each in sheets) > 1
+        for sheet in sheets:
+            is_named = has_several or sheet.table.is_hidden
+            file = replace(self, name=f"{self.name}[{sheet.table.name}]") if is_named else self
+            file.read_sheet(sheet)
+
+    def read_sheet(self, sheet: _Sheet) -> None:
+        header = sheet.header
+        if sheet.table.is_hidden:
+            self.remark(0, "skipped: this sheet is hidden")
+        elif not header.missing:
+            try:
                 self._read_rows(sheet)
-            elif sheet.first:
-                unknown = "this sheet is left out, because it has no columns of a case"
-                self.export.unknown.append(Fault(self.name, sheet.first[0][0], unknown))
+            except BrokenTable as broken:
+                line, reason = broken.args
+                self.note(line, f"{reason}. The rest of the file was not read")
+        elif header.table == CASES and header.rank[0] >= _LIKELY_A_LIST:
+            self.export.broken_sheets.append(Fault(self.name, sheet.first[header.at][0], header.fault))
+        else:
+            self.remark(sheet.first[0][0], "skipped: this sheet has no columns of a case")
 
     def _sheets(self, content: bytes) -> Iterator[_Sheet]:
         for table in tables(content):
@@ -125,14 +179,21 @@ class _File:
     def _read_rows(self, sheet: _Sheet) -> None:
         header, titles = sheet.header, sheet.first[sheet.header.at][1]
         self.export.rows.setdefault(header.table, [])
+        self._name_ignored(header, titles)
         for line, cells in chain(sheet.first[header.at + 1 :], _filled(sheet.table)):
             # printed lists repeat the header on each page
             if cells == titles:
                 continue
-            if sheet.table.is_text and (len(cells) < header.least or any(map(str.strip, cells[len(titles) :]))):
+            if reason := header.reason_to_skip(cells):
+                self.remark(line, f"skipped: {reason}")
+            elif sheet.table.is_text and (len(cells) < header.least or any(map(str.strip, cells[len(titles) :]))):
                 self.note(line, f"the line has {len(cells)} cells, but the header has {len(titles)}")
             else:
                 self._add(header, line, header.values_in(cells))
+
+    def _name_ignored(self, header: Header, titles: Sequence[str]) -> None:
+        if ignored := header.list_ignored(titles):
+            self.remark(0, f"these columns are ignored: {', '.join(ignored)}")
 
     def read_objects(self, text: str) -> None:
         """Read JSON: one object on each line, or a list of objects."""
@@ -144,6 +205,7 @@ class _File:
             names = tuple(said)
             if names not in headers:
                 headers[names] = find_header([(line, list(names))], self.columns)
+                self._name_ignored(headers[names], () if headers[names].missing else names)
             header = headers[names]
             if header.missing:
                 self.note(line, header.fault)
@@ -151,10 +213,9 @@ class _File:
             answers = {f"{ANSWER}{name}": value for name, value in form.items()} if isinstance(form, dict) else {}
             self._add(header, line, header.values_in([_plain(value) for value in said.values()]) | answers)
 
-    def _add(self, header: Header, line: int, said: Mapping[str, Any]) -> None:
-        values = {name: value for name, each in said.items() if (value := _value(each)) is not None}
-        values = self.columns.completed(values, is_case=header.table == CASES)
+    def _add(self, header: Header, line: int, values: Mapping[str, Any]) -> None:
         self.export.rows.setdefault(header.table, []).append(Row(self.name, line, values))
+        self._require_room()
 
 
 def _filled(table: Table) -> Iterator[sheets.Row]:

@@ -11,14 +11,18 @@ from typing import Any, Final, NamedTuple
 from contracts import typed
 from services.cases.catalogue.cells import ROUNDED, folded, plain_code
 from services.cases.catalogue.model import ServiceItem
-from services.cases.taking_over import values
+from services.cases.taking_over import state_words, values
 from services.cases.taking_over.files import Fault, Row
 from services.cases.taking_over.items import Items
-from services.cases.taking_over.tables import ANSWER, CASES, PAPERS, PAUSES, STATE, STEPS, names_of
+from services.cases.taking_over.placeholders import is_no_date
+from services.cases.taking_over.tables import ANSWER, ASSIGNEE, CASES, PAPERS, PAUSES, REMARK, STATE, STEPS, names_of
 
 _CORRECTION: Final = ("补正", "补齐", "补件", "补交", "补充材料")
 _EXTENSION: Final = ("延长", "延期")
 _EXTENSION_CODE: Final = "1"
+_NEGATED: Final = re.compile(f"(?:无需|无须|不需要?|不用|不予|免于?)(?:{'|'.join((*_CORRECTION, *_EXTENSION))})")
+_NOT_RECEIVED: Final = re.compile(r"0|n|no|false|\W+|.*[否未无没不缺待].*", re.IGNORECASE)
+_NOTHING: Final = re.compile(r"\W*|暂?无|n/a|待分配|未分配", re.IGNORECASE)
 _HIDDEN: Final = re.compile("[*＊]")
 _SAID_ELSEWHERE: Final = ("申请", "申报", "收件", "登记", "受理", "办结")
 """Words in the names of steps that say what the table of cases says already."""
@@ -49,7 +53,8 @@ class Pause(NamedTuple):
 @dataclass(frozen=True, slots=True)
 class FormerCase:
     """A running case of the former system, as its files describe it. `number` is its number there, and `document` the
-    applicant's identity document. `papers` maps the names of what was handed in to the number of copies."""
+    applicant's identity document. `papers` maps the names of what was handed in to the number of copies. `aliases` are
+    the spellings of its number under which an earlier run may have stored it."""
 
     number: str
     row: Row
@@ -63,6 +68,18 @@ class FormerCase:
     pauses: Sequence[Pause] = ()
     steps: Sequence[Step] = ()
     papers: Mapping[str, str] = field(default_factory=dict)
+    aliases: Sequence[str] = ()
+
+    @property
+    def assignee(self) -> str | None:
+        """The name or user name of the officer who had the case."""
+        name = values.name(str(self.row.values.get(ASSIGNEE, "")))
+        return None if _NOTHING.fullmatch(name) else name
+
+    @property
+    def remark(self) -> str | None:
+        remark = typed.text(str(self.row.values.get(REMARK, "")))
+        return None if _NOTHING.fullmatch(remark) else remark
 
     @property
     def answers(self) -> dict[str, Any]:
@@ -112,7 +129,7 @@ def read_case(
 
 def _state(row: Row, faults: list[Fault]) -> str | None:
     said = str(row.values.get(STATE, ""))
-    state = values.state(said) if said else None
+    state = state_words.state(said) if said else None
     if said and state is None:
         faults.append(row.fault(f"state {said[:40]!r}: say what it means in `values` of the file of --columns"))
     return state
@@ -121,7 +138,7 @@ def _state(row: Row, faults: list[Fault]) -> str | None:
 def _dates(row: Row, now: datetime, faults: list[Fault]) -> _Dates | None:
     applied, accepted, promised = (_time(row, name, faults) for name in ("apply_date", "accept_date", "promise_date"))
     times = [at for at in (applied, accepted) if at]
-    if not {"apply_date", "accept_date"} & row.values.keys():
+    if all(is_no_date(str(row.values.get(name, ""))) for name in ("apply_date", "accept_date")):
         faults.append(row.fault(f"apply_date ({names_of(CASES, 'apply_date')[1]}) is empty"))
     if any(at > now for at in times):
         faults.append(row.fault("apply_date or accept_date is in the future"))
@@ -140,15 +157,17 @@ def _faults_of_person(said: Mapping[str, Any], document: str) -> Iterator[str]:
 
 def _time(row: Row, column: str, faults: list[Fault]) -> datetime | None:
     said = str(row.values.get(column, ""))
-    at = values.moment(said) if said else None
-    if said and at is None:
+    if is_no_date(said):
+        return None
+    at = values.moment(said)
+    if at is None:
         faults.append(row.fault(f"{column} {said[:40]!r} is no date; write it like 2026-12-24 or 2026-12-24 10:05:00"))
     return at
 
 
 def _papers(rows: Sequence[Row]) -> Iterator[tuple[str, str]]:
     for row in rows:
-        if "material_name" in row.values and str(row.values.get("is_got", "1")) not in ("0", "否"):
+        if "material_name" in row.values and not _NOT_RECEIVED.fullmatch(str(row.values.get("is_got", "1"))):
             yield folded(str(row.values["material_name"])), str(row.values.get("get_num", ""))
 
 
@@ -174,18 +193,20 @@ def _pauses(rows: Sequence[Row], now: datetime, faults: list[Fault]) -> list[Pau
         said = row.values
         begin, end = _time(row, "special_time", faults), _time(row, "end_time", faults)
         if begin is None:
-            if "special_time" not in said:
+            if is_no_date(str(said.get("special_time", ""))):
                 faults.append(row.fault(f"special_time ({names_of(PAUSES, 'special_time')[1]}) is empty"))
             continue
         name, reason = folded(str(said.get("special_name", ""))), typed.text(str(said.get("special_reason", "")))
         kind = _kind_of(said, name, reason)
+        has_result = not is_no_date(str(said.get("result", ""))) or said.get("result") == "0"
         # a system that needs an end writes the beginning again while there is none
-        is_open = end is None or (end <= begin and "result" not in said) or (end > now and kind != values.ACCEPTED)
+        is_open = end is None or (end <= begin and not has_result) or (end > now and kind != values.ACCEPTED)
         found.append(Pause(begin, None if is_open else end, kind, name, reason or None, until=end if is_open else None))
     return sorted(found, key=lambda pause: pause.begin)
 
 
 def _kind_of(said: Mapping[str, Any], name: str, reason: str) -> str:
+    name, reason = _NEGATED.sub("", name), _NEGATED.sub("", reason)
     if any(word in name + reason for word in _CORRECTION):
         return values.CORRECTING
     is_extension = any(word in name for word in _EXTENSION) if name else said.get("special_type") == _EXTENSION_CODE

@@ -2,18 +2,36 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Final, NamedTuple
 
-from services.cases.catalogue.cells import word
+from services.cases.catalogue.cells import folded, word
+from services.cases.catalogue.footers import FOOTER, is_footer
 from services.cases.catalogue.sheets import Row
+from services.cases.taking_over import values
 from services.cases.taking_over.columns import Columns
-from services.cases.taking_over.tables import ANSWER, CASES, NEEDED, NUMBER, TABLES, columns_of, names_of
+from services.cases.taking_over.tables import (
+    ANSWER,
+    ASSIGNEE,
+    CASES,
+    NEEDED,
+    NUMBER,
+    REMARK,
+    TABLES,
+    UNUSED,
+    columns_of,
+    names_of,
+)
 
 ROWS: Final = 20
 """The number of rows in which the header is searched. A title, a date and remarks may stand above it."""
 _NOWHERE: Final = -1
+_IN_ANY_TABLE: Final = (ASSIGNEE, REMARK, "missing")
+_FULL_ROW: Final = 4
+"""A line with a date and this many different values is a case, whatever it begins with."""
+_CODE: Final = re.compile(r"(?=.*[0-9]{4})[-+*()/.,'=\"\s\w]+", re.ASCII)
 
 
 class Header(NamedTuple):
@@ -31,7 +49,8 @@ class Header(NamedTuple):
     @property
     def rank(self) -> tuple[int, bool]:
         """The sort key for choosing among possible headers: the one with more known columns is more likely right."""
-        return sum(place != _NOWHERE for place in self.places.values()), not self.missing
+        telling = (place for name, place in self.places.items() if name not in _IN_ANY_TABLE)
+        return sum(place != _NOWHERE for place in telling), not self.missing
 
     @property
     def least(self) -> int:
@@ -40,6 +59,26 @@ class Header(NamedTuple):
 
     def values_in(self, cells: Sequence[str]) -> dict[str, str]:
         return {name: cells[place] for name, place in self.places.items() if _NOWHERE < place < len(cells)}
+
+    def list_ignored(self, titles: Sequence[str]) -> list[str]:
+        """Return the titles of the columns that are not imported."""
+        used = {place for name, place in self.places.items() if name not in UNUSED.get(self.table, ())}
+        return [folded(title)[:40] for place, title in enumerate(titles) if place not in used and title.strip()]
+
+    def reason_to_skip(self, cells: Sequence[str]) -> str | None:
+        """Return why this line is no row of the table, or None if it is one."""
+        row = self.values_in(cells)
+        if not any(map(str.strip, row.values())):
+            return "it has no text in a known column"
+        keys = (row.get(name, "").strip() for name in (NUMBER, "applyer_page_code"))
+        if any(_CODE.fullmatch(key) and (key.isdigit() or values.moment(key) is None) for key in keys):
+            return None
+        if self.table == CASES:
+            is_row = len(set(filter(None, row.values()))) >= _FULL_ROW and values.moment(row.get("apply_date", ""))
+        else:
+            # a result that has lost its number must not pass for the date below a list
+            is_row = not row.get(NUMBER) and values.moment(row.get(NEEDED[self.table][0], ""))
+        return FOOTER if not is_row and is_footer(cells) else None
 
     @property
     def fault(self) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import fields
 from datetime import date, datetime
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from sqlalchemy import insert, text
 
@@ -21,13 +21,24 @@ _NUMBERS: Final = text(
     "SELECT next_case_number(day) FROM unnest(CAST(:days AS date[])) WITH ORDINALITY AS filed (day, place)"
     " ORDER BY place"
 )
-_KNOWN: Final = text("SELECT number, item, submitted_at FROM cases WHERE number = ANY (CAST(:numbers AS text[]))")
+_KNOWN: Final = text(
+    "SELECT number, item, submitted_at, applicant FROM cases WHERE number = ANY (CAST(:numbers AS text[]))"
+)
 # without words: the service makes the index of notes, which takes longer than saving them
 _ADD_NOTE: Final = text(
     "INSERT INTO case_notes (number, at, author, role, department, text)"
     " VALUES (:number, :at, :author, :role, :department, :text)"
 )
 _FIELDS: Final = tuple(field.name for field in fields(Case))
+
+
+class Known(NamedTuple):
+    """What identifies a case that is here already."""
+
+    number: str
+    item: str
+    submitted_at: datetime
+    applicant: str
 
 
 def take_turns(session: Session) -> None:
@@ -40,10 +51,8 @@ def next_numbers(session: Session, days: Sequence[date]) -> list[str]:
     return list(session.execute(_NUMBERS, {"days": list(days)}).scalars())
 
 
-def load_known(session: Session, numbers: Collection[str]) -> dict[str, tuple[str, datetime]]:
-    """Return the item and the time of filing of each case."""
-    rows = session.execute(_KNOWN, {"numbers": list(numbers)})
-    return {row.number: (row.item, row.submitted_at) for row in rows}
+def load_known(session: Session, numbers: Collection[str]) -> dict[str, Known]:
+    return {row.number: Known(*row) for row in session.execute(_KNOWN, {"numbers": list(numbers)})}
 
 
 def insert_all(session: Session, taken: Sequence[Taken]) -> None:

@@ -12,6 +12,9 @@ from typing import Final
 NUMBER: Final = "project_no"
 CASES, STEPS, PAUSES, PAPERS, RESULTS = "accept", "process", "special_procedure", "material", "result"
 STATE: Final = "state"
+END: Final = "result_date"
+ASSIGNEE, REMARK = "assignee", "remark"
+OUTCOMES: Final = ("result_type", "result_cetr_no")
 ANSWER: Final = "form."
 """The beginning of the name of a column whose values are answers to a field of the item's form."""
 
@@ -43,6 +46,8 @@ TABLES: Final[Mapping[str, Mapping[str, tuple[str, ...]]]] = {
         "promise_date": ("承诺办结时间", "承诺办结日期", "承诺期限"),
         "handle_user_name": ("受理人员", "受理人"),
         "result_date": ("办结时间", "办结日期"),
+        ASSIGNEE: ("承办人", "承办人员", "当前办理人", "当前处理人", "办理人", "办理人员"),
+        REMARK: ("备注", "备注信息", "remarks"),
         STATE: ("办件状态", "办理状态", "状态"),
     },
     STEPS: {
@@ -78,6 +83,12 @@ TABLES: Final[Mapping[str, Mapping[str, tuple[str, ...]]]] = {
 }
 """The columns that are read from each table, each with the other names that it may have. Every table also has the
 number of the case."""
+
+UNUSED: Final[Mapping[str, tuple[str, ...]]] = {
+    CASES: ("applyer_page_type", "handle_user_name"),
+    PAPERS: ("get_type", "get_time"),
+}
+"""Columns that only help to recognise their table."""
 
 NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
     CASES: ("applyer_name", "applyer_page_code", "apply_date"),

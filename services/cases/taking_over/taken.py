@@ -74,6 +74,7 @@ class Taken:
     form: Mapping[str, Any]
     history: Sequence[Entry] = ()
     notes: Sequence[Note] = ()
+    gaps: Sequence[str] = ()
 
 
 def take(
@@ -102,8 +103,12 @@ def take(
     history += _steps(former)
     history.sort(key=lambda entry: entry.at)
     history.append(Entry(now, CaseTakenOver.type, SYSTEM_SUBJECT, {FORMER_NUMBER: former.number}))
-    listed = in_words(former.papers)
-    return Taken(former, case, form, history, [*_opinions(former), *([Note(now, listed)] if listed else [])])
+    texts = (
+        in_words(former.papers),
+        former.assignee and f"承办人：{former.assignee}",
+        former.remark and f"备注：{former.remark}",
+    )
+    return Taken(former, case, form, history, [*_opinions(former), *(Note(now, each) for each in texts if each)], gaps)
 
 
 def _filed(former: FormerCase, now: datetime) -> Case:

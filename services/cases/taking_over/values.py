@@ -1,5 +1,4 @@
-"""Reads single values of a former system: times, and the words for the kind of applicant, the channel and the state of
-a case.
+"""Reads single values of a former system: times, and the words for the kind of applicant and the channel.
 
 This module uses no clock and no database.
 """
@@ -48,31 +47,12 @@ PERSON, FIRM = "person", "firm"
 SUBMITTED, ACCEPTED, CORRECTING, SUSPENDED, ENDED = "submitted", "accepted", "correcting", "suspended", "ended"
 
 _PERSONS: Final = frozenset(("1", "01", "person", "自然人", "个人", "个人申请", "公民"))
-_FIRMS: Final = re.compile(r"0?[2-9]|firm|.*(?:法人|企业|单位|组织|机关|机构|公司|个体).*")
+_FIRMS: Final = re.compile(r"0?[2-9]|firm|(?!非(?!法人)).*(?:法人|企业|单位|组织|机关|机构|公司|个体).*")
 
-_TO_CORRECT: Final = "(?:补正|补齐|补件|补充材料)"
-_STATES: Final[Mapping[str, re.Pattern[str]]] = {
-    # a single step may have ended, too: 预审完成. A withdrawal may only be requested: 申请撤回中
-    ENDED: re.compile(
-        "ended|(?!.*[未待]办理)(?:.*(?:办理|办件|流程|业务|事项))?(?:已|已经)?(?:完成|结束)"
-        "|.*(?:(?<![未待])(?:办结|办毕)|终止|退件|退回(?!补|修改|重)|作废|(?<!未)撤(?!.*(?:待|中$))|不予|删除|已出证|发证|领取).*"
-    ),
-    # what was corrected waits for an officer, and the word does not say for which one
-    CORRECTING: re.compile(
-        f"correcting|(?!.*(?:已{_TO_CORRECT}|{_TO_CORRECT}(?:材料)?(?:已|完|结束|通过|后|逾期|超期)))"
-        f".*(?:{_TO_CORRECT}|退回修改).*"
-    ),
-    SUSPENDED: re.compile("suspended|.*(?:挂起|暂停|中止|特别程序|特殊环节).*"),
-    SUBMITTED: re.compile("submitted|.*(?:待受理|未受理|待预审|预审|收件|已提交|已申报|待审核材料).*"),
-    ACCEPTED: re.compile("accepted|.*(?:受理|在办|办理中|审批中|审核中|承办|审查|[未待](?:办结|办毕|完成|结束)).*"),
-}
-_ENDING: Final = "(?:终止|退件|作废|撤|不予|删除)"
-_UNDECIDED: Final = re.compile(f"(?:待|拟|申请){_ENDING}|{_ENDING}.*(?:中$|驳回|不通过)")
-"""An end that is only planned or requested, or that was refused. Such a case may go on, in any state."""
 _CHANNELS: Final[Mapping[str, re.Pattern[str]]] = {
     "kiosk": re.compile("kiosk|.*自助.*"),
     "app": re.compile("3|app|.*(?:移动|手机|小程序|微信|APP).*", re.IGNORECASE),
-    "web": re.compile("2|web|.*(?:网|电脑|在线|线上|PC).*", re.IGNORECASE),
+    "web": re.compile("2|web|(?!非).*(?:网|电脑|在线|线上|PC).*", re.IGNORECASE),
 }
 
 
@@ -129,13 +109,6 @@ def applicant(kind: str | None, document: str) -> str:
     if said in _PERSONS:
         return PERSON
     return FIRM if _FIRMS.fullmatch(said) else PERSON
-
-
-def state(said: str) -> str | None:
-    """Return the state of a case, or None for an unknown word."""
-    if "已办结" not in said and _UNDECIDED.search(said.strip()):
-        return None
-    return next((state for state, words in _STATES.items() if words.fullmatch(said.strip())), None)
 
 
 def channel(said: str | None) -> str:
