@@ -80,6 +80,8 @@ class Actor:
     - `acr`: the level of assurance. It is 1 if nobody has checked who the person is, 2 if a registry has or two factors
       were used, 3 if somebody has in person at a counter, and 0 if it is unknown.
     - `client_name`: the name of a department's case system, for the people who work beside it.
+    - `represents`: the accounts of which this member of staff is a guardian or an agent. It gives no right: their cases
+      count as the actor's own.
     """
 
     subject: str
@@ -97,6 +99,7 @@ class Actor:
     checks: tuple[str, ...] = ()
     client_name: str | None = None
     program: str | None = None
+    represents: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
         # tokens of former releases, and calls of their gateways, may name what the person is at work
@@ -205,6 +208,7 @@ class Actor:
             hall=fields.get("hall"),
             checks=tuple(fields.get("checks", ())),
             client_name=fields.get("client_name"),
+            represents=tuple(fields.get("represents", ())),
         )
 
 

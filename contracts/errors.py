@@ -47,9 +47,13 @@ ELSEWHERE = "elsewhere"
 """An argument of `NotPermitted`: another department or region handles the case."""
 
 
+OWN_CASE = "own-case"
+"""An argument of `NotPermitted`: the officer is a guardian or an agent of the applicant, so a colleague has to act."""
+
+
 class NotPermitted(ServiceError):
     """Raised when the caller may see something, but may not do this with it. Args: the action, and perhaps
-    `SECOND_OFFICER`, `ASSIGNMENT` or `ELSEWHERE`."""
+    `SECOND_OFFICER`, `ASSIGNMENT`, `ELSEWHERE` or `OWN_CASE`."""
 
 
 DAMAGED_PHOTO = "damaged-photo"

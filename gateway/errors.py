@@ -54,7 +54,7 @@ _MOST_FAULTS = 100
 _FILED = {"case": "cases", "joint case": "joint"}
 """What a draft becomes when it is filed, and the first part of the path at which the page of this case is."""
 
-_OF_OTHERS = (PROBLEM_OF_ERROR[NotFound], PROBLEM_OF_ERROR[NotPermitted])
+_OF_OTHERS = (PROBLEM_OF_ERROR[NotFound], PROBLEM_OF_ERROR[NotPermitted], problems.OWN_CASE)
 """The problems that people get when they open something that belongs to somebody else. The page for these problems also
 says who is signed in, and offers to sign in as somebody else."""
 

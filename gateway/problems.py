@@ -36,6 +36,7 @@ INTERNAL = Problem(500, "internal")
 CROSS_SITE = Problem(403, "cross-site")
 OPENED_BY_ANOTHER = Problem(409, "opened-by-another")
 HANDLED_ELSEWHERE = Problem(403, "handled-elsewhere")
+OWN_CASE = Problem(403, "own-case")
 TOO_LARGE = Problem(413, "too-large")
 ADDRESS_TOO_LONG = Problem(414, "address-too-long")
 HEADERS_TOO_LARGE = Problem(431, "headers-too-large")
@@ -149,6 +150,8 @@ def problem_of(error: Exception) -> Problem:
     is."""
     if isinstance(error, errors.NotPermitted) and errors.ELSEWHERE in error.args:
         return HANDLED_ELSEWHERE
+    if isinstance(error, errors.NotPermitted) and errors.OWN_CASE in error.args:
+        return OWN_CASE
     return next((PROBLEM_OF_ERROR[kind] for kind in type(error).__mro__ if kind in PROBLEM_OF_ERROR), INTERNAL)
 
 

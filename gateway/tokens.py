@@ -235,6 +235,7 @@ class Tokens:
                 hall=claims.get("hall"),
                 checks=_checks(claims.get("checks")),
                 client_name=claims.get("client_name"),
+                represents=tuple(claims.get("represents") or ()),
             )
         except KeyError as error:
             raise TokenRefused("claims are missing") from error

@@ -157,10 +157,18 @@ class CasePhotoRequested(CaseEvent):
     document: str
 
 
+@dataclass(frozen=True, slots=True)
 class CaseReopened(CaseEvent):
-    """A review revoked the decision about the case. The case continues, and its time limits begin again."""
+    """A review revoked the decision about the case. The case continues, and its time limits begin again.
+
+    If this has ended a valid approval, `revoked` is the kind of its result (a `paper` of the catalogue). `restored` is
+    the number of the case whose earlier certificate is valid again. Otherwise each is `-`.
+    """
 
     type = "case.reopened"
+
+    revoked: str = "-"
+    restored: str = "-"
 
 
 @dataclass(frozen=True, slots=True)

@@ -39,9 +39,13 @@ class ResultIssued(ItemEvent):
 
 @dataclass(frozen=True, slots=True)
 class CaseResultRevoked(CaseEvent):
-    """The result of the case, a `paper` of the catalogue, is no longer valid. `reason` says why: `error`, ..."""
+    """The result of the case, a `paper` of the catalogue, is no longer valid. `reason` says why: `error`, ...
+
+    `restored` is the number of the case whose earlier certificate is valid again, or `-`.
+    """
 
     type = "case.result-revoked"
 
     paper: str
     reason: str
+    restored: str = "-"

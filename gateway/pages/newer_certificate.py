@@ -38,6 +38,7 @@ async def ask(page: Page, number: str, posted: FormData) -> Response:
         number=number,
         newer=newer,
         kept=kept,
+        may_replace=(newer or {}).get("may_replace", True),
         differing=[
             (page.say.pick(each["title"]), *(_shown(page, each, side) for side in ("here", "there")))
             for each in (newer or {}).get("answers", ())

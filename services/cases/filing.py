@@ -47,5 +47,6 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         papers=AT_HALL if filing.filed_hall else None,
         system=tx.catalogue.systems.get(item.code),
         partner=filing.partner,
+        agents=filing.agents,
         language=filing.language or (tx.account or {}).get("language"),
     )

@@ -9,7 +9,7 @@ from chassis.database import Session
 from contracts import access
 from contracts.actors import Actor
 from contracts.doubts import find_doubts
-from contracts.errors import ELSEWHERE, NotFound, NotPermitted
+from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from services.cases import looks, store
 from services.cases.attachments import store as attachments
 from services.cases.attachments.access import is_shown
@@ -42,6 +42,7 @@ from services.cases.views import case_view, entry_view, promise_view, readable
 from services.cases.work import acting, deciding, people, requests, states
 from services.cases.work.case import Case
 from services.cases.work.requests import Request
+from services.cases.work.situation import Missing
 from services.cases.work.states import AWAITING
 
 
@@ -110,8 +111,8 @@ def get_case_file(
     looks.note(tx, case, access.CASE, purpose)
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
-    asked = requests.requests_in(rows)
-    actions = result_queries.allowed_actions(tx, case, item.procedure, requests.named_first(asked))
+    asked, named = requests.requests_in(rows), requests.named_first(rows)
+    actions = result_queries.allowed_actions(tx, case, item.procedure, named)
     askers, waiting = taking_back.askers_of(tx, case, rows), taking_back.waiting_of(tx, case)
     asked_about = opinions.list_for(tx, case) if found.has_opinions else []
     others = [*askers.values(), *([waiting.asked_by] if waiting else []), *opinions.people_in(asked_about)]
@@ -153,7 +154,7 @@ def get_case_file(
         )
     shown: dict[str, Any] = file | _for_staff(tx, found, item, actions, names, language)
     if "request_correction" in actions and case.asked_at:
-        shown["again"] = _asked_again(tx.session, number, asked)
+        shown["again"] = _asked_again(tx.session, number, asked, named)
     if "accept" in actions or "accept_provisionally" in actions:
         # these papers were not provided yet, neither as a file nor at a counter
         shown["unseen"] = documents["missing"] + documents["may_follow"]
@@ -201,16 +202,15 @@ def _documents(
     return documents_view(described, files, declared, demanded, seen, fetched)
 
 
-def _asked_again(session: Session, number: str, asked: Sequence[Request]) -> list[dict[str, Any]]:
+def _asked_again(
+    session: Session, number: str, asked: Sequence[Request], named: Sequence[Missing]
+) -> list[dict[str, Any]]:
     """Return everything that the first request for a correction named. Staff may request these things again.
 
     `has_come` says whether the requested document was provided.
     """
     lacking = outstanding.list_outstanding(session, number, asked)
-    return [
-        each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking}
-        for each in requests.named_first(asked)
-    ]
+    return [each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking} for each in named]
 
 
 def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Collection[str]) -> dict[str, str]:
@@ -277,6 +277,7 @@ def _require_visible(tx: Transaction, number: str, *, tells: bool = False) -> st
         raise NotFound("case", number)
     if tells and not people.parts_of(tx.actor, found.case):
         refusal = people.refusal_to_stranger(tx.actor, found.case, "get_case_file")
-        raise NotPermitted(*refusal.args, ELSEWHERE) if isinstance(refusal, NotPermitted) else refusal
+        is_elsewhere = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
+        raise NotPermitted(*refusal.args, ELSEWHERE) if is_elsewhere else refusal
     people.require_visible(tx.actor, found.case)
     return found

@@ -88,6 +88,12 @@ case_history = Table(
     Column("hall", Text),  # the hall, if the action was done at its counter
 )
 
+NOT_OWN: Final = (
+    "cases.applicant <> :me AND cases.applicant <> ALL (CAST(:represents AS text[]))"
+    " AND :me <> ALL (string_to_array(coalesce(cases.agents, ''), ' '))"
+)
+"""The SQL condition that a case does not count as the officer's own (`work.people.is_own`)."""
+
 _FIELDS = tuple(field.name for field in fields(Case))
 _CASE = tuple(cases.c[name] for name in _FIELDS)
 _COLUMNS = tuple(cases.c.keys())
@@ -193,9 +199,9 @@ _HAS_OPEN = text(
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
 _FIXED = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
-    *("language", "partner"),
+    *("language", "partner", "agents"),
 )
-"""The columns that never change after the filing. All others may change."""
+"""The columns that no action writes after the filing. All others may change."""
 _CHANGING = tuple(name for name in _FIELDS if name not in _FIXED)
 _CHANGE = (
     update(cases)
@@ -223,7 +229,8 @@ class Filing:
     `declarations` are documents that are declared instead of handed in, `consents` are documents to fetch, and `seen`
     are documents whose originals the clerk at the counter has seen. `unused_consents` maps the consents that cannot be
     used to the reasons. The history keeps them, so that a repeated filing gets the same answer. `language` is the
-    applicant's, if it is known without their account.
+    applicant's, if it is known without their account. `agents` are those who have acted in other parts of its joint
+    case.
 
     `partner` is the organisation that files it for the applicant, and `partner_name` its name by language, which the
     history keeps. The uploads that the application names are then in the partner's drafts.
@@ -245,6 +252,7 @@ class Filing:
     seen: tuple[str, ...] = ()
     unused_consents: Mapping[str, str] = field(default_factory=dict)
     language: str | None = None
+    agents: str | None = None
     partner: str | None = None
     partner_name: Mapping[str, str] = field(default_factory=dict)
 

@@ -20,6 +20,8 @@ from contracts.events import (
     CaseEvent,
     CaseEvidenceAnswered,
     CaseEvidenceOverdue,
+    CaseReopened,
+    CaseResultRevoked,
     CaseResumed,
     CaseSubmitted,
     CaseSuspended,
@@ -35,7 +37,15 @@ from contracts.events import (
 )
 from services.notify import store
 from services.notify.choices import commands as choices
-from services.notify.choices.topics import APPOINTMENT_MADE, APPOINTMENT_MOVED, APPOINTMENT_OFF, ASKING
+from services.notify.choices.topics import (
+    APPOINTMENT_MADE,
+    APPOINTMENT_MOVED,
+    APPOINTMENT_OFF,
+    ASKING,
+    REOPENED_RESTORED,
+    REOPENED_REVOKED,
+    REVOKED_RESTORED,
+)
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NEWS_CHANNELS
 from services.notify.locales import LOCALES
 from services.notify.settings import DEFAULT_ZONE
@@ -66,9 +76,16 @@ def tell_applicant(session: Session, envelope: Envelope) -> None:
         # same id
         notice, item = str(uuid.uuid5(JOINT_FILINGS, event.joint)), event.joint_item
     about = (event.applicant, envelope.time, event.number, item)
-    told, day = _appointment(event) or (envelope.type, _answer_by(envelope))
+    told, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
     message = store.Notice(notice, told, *about, answer_by=day, is_helped=envelope.actor == AGENT)
     store.tell(session, message, NEWS_CHANNELS)
+
+
+def _revocation(event: CaseEvent) -> str | None:
+    """Return the name of the text that says which certificate is valid now, if the event's own text does not."""
+    if isinstance(event, CaseReopened) and event.revoked != "-":
+        return REOPENED_REVOKED if event.restored == "-" else REOPENED_RESTORED
+    return REVOKED_RESTORED if isinstance(event, CaseResultRevoked) and event.restored != "-" else None
 
 
 def _appointment(event: CaseEvent) -> tuple[str, date] | None:

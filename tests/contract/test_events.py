@@ -62,6 +62,8 @@ EXAMPLE = {
     "giver_region": "511603",
     "result": "1f0b7c9a-52d1-4f7e-8f3a-7f1d0a2b3c4d",
     "paper": "residence-permit-card",
+    "revoked": "residence-permit-card",
+    "restored": "202511240000016",
     "form": "certificate",
     "valid_until": "2027-11-24",
     "evidence": "3b0b7a52-8d7c-4c8e-9a0e-5d1f2c6b7a90",

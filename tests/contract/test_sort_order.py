@@ -26,6 +26,7 @@ OTHER_KEYS = {
     "services/notify/bulletins/public.py": {"1"},
     "services/cases/results/store.py": {"paper"},
     "services/cases/statistics/evidence.py": {"paper"},
+    "services/identity/mandates/store.py": {"principal"},
     "services/rating/encounters/bursts.py": {"burst"},
     # a key under another name
     "services/cases/joint_parts/store.py": {"part_entry"},

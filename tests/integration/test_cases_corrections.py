@@ -284,3 +284,26 @@ def test_who_forgets_to_submit_is_reminded_that_only_this_is_missing(desk):
     assert "not sent it yet" in only
     desk.act(number, desk.actor, "correct")
     assert reminders() == 1, "there is nothing left to do"
+
+
+@pytest.mark.parametrize("decision", ["approve", "refuse"])
+def test_reopening_an_approved_case_begins_a_new_round(desk, decision):
+    name = {"field": "full_name"}
+    number = desk.file()
+    desk.ask(number, IDENTITY)
+    desk.act(number, desk.clerk, "correct", seen=["identity"])
+    desk.act(number, OFFICER, "accept")
+    desk.act(number, OFFICER, decision, "because")
+    desk.act(number, replace(OFFICER, roles=("officer", "supervisor")), "reopen", "the name is wrong")
+    if decision == "refuse":
+        with pytest.raises(CorrectionAlreadyRequested):
+            desk.ask(number, name)
+        return
+    shown = desk.shown(number)
+    assert "request_correction" in shown["actions"]
+    assert "again" not in shown
+    desk.ask(number, name)
+    desk.act(number, desk.actor, "correct", form=EXAMPLE)
+    assert desk.shown(number)["again"] == [name | {"has_come": False}]
+    with pytest.raises(CorrectionAlreadyRequested):
+        desk.ask(number, IDENTITY, note="again")

@@ -283,7 +283,7 @@ def test_what_was_not_so_revokes_the_result_and_bars_who_declared_it(office):
         office.declare(before, DOCUMENT, actor=agent)
     assert rules(refused) == [("/declarations/ground-proof", "declaration.closed")]
     # a review that revokes the decision also revokes the finding about the declaration
-    office.act(number, "reopen")
+    office.act(number, "reopen", actor=SUPERVISOR)
     office.declare(before, DOCUMENT)
 
 

@@ -8,10 +8,12 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import Actor, Mandate
-from contracts.errors import NotFound, NotPermitted
+from contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
 from services.cases.application import Application
 from services.cases.catalogue.files import shipped
+from services.cases.handling import staff
+from services.cases.lists import next_case
 from services.cases.lists import queries as lists
 from tests.transactions import transaction
 
@@ -135,3 +137,40 @@ def test_only_the_applicants_side_learns_who_acted(cases_database, submit, agent
             assert (entry["actor"], entry.get("agent")) == ("agent", told)
         entry = queries.get_history(transaction(session, citizen), number)["items"][0]
         assert "agent" not in entry
+
+
+@pytest.mark.attack("an officer decides the case of somebody for whom they act")
+@pytest.mark.parametrize("known_from", ["token", "filing", "later act"])
+def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citizen, submit, known_from):
+    def do(actor, command, *arguments, **more):
+        with cases_database.transaction() as session:
+            return command(transaction(session, actor, NOW), *arguments, **more)
+
+    def offered(actor):
+        numbers = [""]
+        while (following := do(actor, next_case.get_next_work, numbers[-1])) not in (None, *numbers):
+            numbers.append(following)
+        return numbers
+
+    represents = (citizen.subject,) if known_from == "token" else ()
+    officer = replace(OFFICER, subject=str(uuid.uuid4()), roles=("clerk", "officer"), represents=represents)
+    as_agent = replace(citizen, act=officer.subject)
+    do(officer, staff.remember)
+    number = submit("elderly-card", as_agent if known_from == "filing" else None)
+    if known_from == "later act":
+        do(OFFICER, commands.act_on_case, number, "request_correction", note="sign it")
+        do(as_agent, commands.act_on_case, number, "correct")
+    for action in ("accept", "accept_and_approve", "claim"):
+        with pytest.raises(NotPermitted) as refused:
+            do(officer, commands.act_or_decide, number, action)
+        assert OWN_CASE in refused.value.args
+    with pytest.raises(NotPermitted) as refused:
+        do(officer, queries.get_case_file, number, tells=True)
+    assert refused.value.args == ("get_case_file", OWN_CASE)
+    assert number in offered(OFFICER)
+    assert number not in offered(officer)
+    if known_from != "token":
+        with pytest.raises(InvalidInput):
+            do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
+    assert do(as_agent, queries.get_case_file, number)["case"]["number"] == number
+    assert do(OFFICER, commands.act_on_case, number, "accept")["status"] == "accepted"

@@ -481,6 +481,6 @@ def test_nothing_is_delivered_before_its_document_was_made(office):
 def test_what_an_officer_revoked_stays_revoked_when_the_case_is_decided_anew(office):
     number = office.decide()
     office.revoke(number, SUPERVISOR, "false-statement")
-    office.act(number, "reopen", OFFICER, at=NOW + timedelta(days=1), versions="*")
+    office.act(number, "reopen", SUPERVISOR, at=NOW + timedelta(days=1), versions="*")
     office.act(number, "approve", OFFICER, at=NOW + timedelta(days=90))
     assert office.rows(number) == [(1, "revoked", "false-statement"), (2, "valid", None)]

@@ -16,9 +16,11 @@ from services.cases.declarations import checking
 from services.cases.lists import worklist
 from services.cases.results import commands as results
 from services.cases.results import queries as result_queries
+from services.cases.results import store as result_store
 from services.cases.results.limits import ResultKeys
+from services.cases.results.newer import get_newer
 from services.cases.taking_back import commands as taking_back
-from tests.seals import KEY
+from tests.seals import KEY, SEALS
 from tests.transactions import SHIPPED, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -284,3 +286,131 @@ def test_a_revoked_result_leaves_nothing_to_take_back(office):
     with office.database.transaction() as session:
         status = session.execute(text("SELECT status FROM cases WHERE number = :number"), {"number": number}).scalar()
     assert status == "accepted"
+
+
+def by_two(office, number, act, reason=None):
+    request = office.do(office.approver, taking_back.ask, number, act, reason=reason, note="because", versions="*")
+    office.do(office.colleague, taking_back.confirm, number, request)
+
+
+def decide(office, number, actor, action="approve", **details):
+    office.do(actor, commands.act_on_case, number, action, note="because", details=details or None, versions="*")
+
+
+def execute(office, statement, number):
+    with office.database.transaction() as session:
+        session.execute(text(statement), {"number": number})
+
+
+def declared_permit(office, **more):
+    documents = SHIPPED.get(PERMIT).description["documents"]
+    return office.approve(declares=[each["code"] for each in documents if each.get("may_be_declared")], **more)
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_a_replaced_certificate_is_taken_back_by_two_and_for_good(office, take_back, act):
+    first, middle, last = (office.approve(at=NOW + timedelta(seconds=n)) for n in range(3))
+    # as a replica of the first releases leaves it
+    execute(office, "UPDATE results SET replaced_by = NULL WHERE number = :number", middle)
+    with pytest.raises(NotPermitted) as refused:
+        take_back(office, middle, office.colleague)
+    assert refused.value.args == (act, SECOND_OFFICER)
+    by_two(office, middle, act, "error")
+    assert [office.status(each) for each in (first, middle, last)] == ["superseded", "revoked", "valid"]
+    reopen(office, last, office.supervisor)
+    assert [office.status(each) for each in (first, middle, last)] == ["valid", "revoked", "revoked"]
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+def test_who_reopens_a_refusal_alone_cannot_replace_a_newer_permit_with_it(office):
+    older = office.file()
+    office.do(CLERK, commands.act_on_case, older, "accept", at=NOW)
+    decide(office, older, office.approver, "refuse")
+    newer = office.approve()
+    reopen(office, older, office.colleague)
+    with pytest.raises(InvalidInput) as refused:
+        decide(office, older, office.colleague, newer="replace")
+    assert refused.value.faults == [{"pointer": "/newer", "rule": "reopenedAlone", "value": newer}]
+    assert office.status(newer) == "valid"
+    readers = (office.colleague, office.third)
+    assert [office.do(each, get_newer, older)["may_replace"] for each in readers] == [False, True]
+    decide(office, older, office.third, newer="replace")
+    assert (office.status(older), office.status(newer)) == ("valid", "superseded")
+
+
+def test_after_two_have_reopened_a_case_either_may_replace_the_newer_permit(office):
+    older, newer = office.approve(), office.approve()
+    by_two(office, older, "reopen")
+    decide(office, older, office.colleague, newer="replace")
+    assert (office.status(older), office.status(newer)) == ("valid", "superseded")
+
+
+@pytest.mark.parametrize(("act", "reason"), [("untrue", None), ("revoke", "misused")])
+def test_one_officer_does_not_cancel_what_two_have_found(office, act, reason):
+    # the approver's ten minutes have not passed
+    number = declared_permit(office, at=LATER)
+    by_two(office, number, act, reason)
+    for officer in (office.approver, office.third):
+        with pytest.raises(NotPermitted):
+            reopen(office, number, officer)
+    assert office.file_of(number, office.third)["second_officer"]["needed_for"][0] == "reopen"
+    by_two(office, number, "reopen")
+    assert office.file_of(number, office.third)["case"]["status"] == "accepted"
+
+
+@pytest.mark.parametrize("is_stored_by_previous_release", [False, True])
+def test_a_replaced_permit_with_a_false_declaration_is_never_valid_again(office, is_stored_by_previous_release):
+    old, new = declared_permit(office), office.approve()
+    if is_stored_by_previous_release:
+        execute(
+            office,
+            "UPDATE declaration_checks SET outcome = 'untrue', checked_at = now(),"
+            " checked_by = 'x' WHERE number = :number",
+            old,
+        )
+        with pytest.raises(NotPermitted):
+            reopen(office, old, office.approver, at=NOW)
+    else:
+        by_two(office, old, "untrue")
+        assert (office.status(old), office.status(new)) == ("revoked", "valid")
+    reopen(office, new, office.supervisor)
+    assert "valid" not in (office.status(old), office.status(new))
+
+
+def test_the_events_say_what_is_valid_now(office):
+    def data(number, event):
+        query = text("SELECT body::json FROM outbox WHERE subject = :number AND routing_key ^@ :event ORDER BY id DESC")
+        with office.database.transaction() as session:
+            return session.execute(query, {"number": number, "event": event}).scalar()["data"]
+
+    def reopened(number):
+        reopen(office, number, office.supervisor)
+        return tuple(data(number, "case.reopened")[name] for name in ("revoked", "restored"))
+
+    first, second, third, fourth = (office.approve() for _ in range(4))
+    assert reopened(third) == ("-", "-")
+    revoke(office, fourth, office.supervisor)
+    assert data(fourth, "case.result-revoked")["restored"] == second
+    assert reopened(second) == ("residence-permit-card", first)
+    assert reopened(first) == ("residence-permit-card", "-")
+    decide(office, first, office.approver, "refuse")
+    assert reopened(first) == ("-", "-")
+
+
+def test_a_certificate_stays_revoked_if_the_review_ends_in_a_refusal(office):
+    def statuses():
+        with office.database.transaction() as session:
+            codes = [content.code for _, content in result_store.list_of_case(session, SEALS.results, number)]
+        return [office.do(office.citizen, result_queries.verify, ResultKeys(KEY), code)["status"] for code in codes]
+
+    number = office.approve()
+    reopen(office, number, office.supervisor)
+    decide(office, number, office.approver, "refuse")
+    assert statuses() == ["revoked", "valid"]
+    # as releases up to 0.4 stored it
+    execute(office, "UPDATE results SET status = 'superseded' WHERE number = :number AND serial = 1", number)
+    assert statuses() == ["revoked", "valid"]
+    reopen(office, number, office.supervisor)
+    decide(office, number, office.approver)
+    assert statuses() == ["superseded", "superseded", "valid"]

@@ -40,9 +40,10 @@ class Holder:
         self.database = database
         self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
 
-    def file(self, day, **answers):
+    def file(self, day, declarations=(), **answers):
         form = SHIPPED.get("residence-permit").description["example"] | answers
-        filing = commands.prepare_filing(SHIPPED, self.citizen, Application("residence-permit", form))
+        application = Application("residence-permit", form, declarations=declarations)
+        filing = commands.prepare_filing(SHIPPED, self.citizen, application)
         with opened(self.database, now=at(day)) as tx:
             number = commands.submit_case(tx, filing)["number"]
         self.act(number, "accept", day, CLERK)
@@ -141,7 +142,7 @@ def test_a_late_approval_of_an_older_application_does_not_replace_the_newer_perm
     newer = holder.granted(FIRST + timedelta(days=3), current_address="四川省广安市广安区新街1号")
     day = FIRST + timedelta(days=9)
     holder.act(older, "approve", day)
-    assert [number for number, _ in holder.valid(day)] == [newer]
+    assert holder.valid(day) == [(newer, ENDS + timedelta(days=3))], "the printed last day stays"
     with opened(holder.database, actor=holder.citizen, now=at(day, 5)) as tx, pytest.raises(ActionNotAllowed):
         results.download_result(tx, ResultKeys(KEY), older, "en", None)
     holder.revoke(newer, day)

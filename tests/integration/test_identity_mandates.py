@@ -419,3 +419,19 @@ def test_the_clerk_is_in_the_wards_access_log(people, guardian):
         ward = commands.store.load(session, mandate["id"]).principal
         rows = access_log.list_of(session, ward, None, None, 10)
     assert [(row.viewer, row.role, row.what) for row in rows] == [(people.clerk.subject, "clerk", access.MANDATE)]
+
+
+def test_a_staff_token_names_the_people_for_whom_its_holder_acts(people):
+    def represented():
+        return claims_of(people.tokens()["access_token"]).get("represents")
+
+    change(people, commands.accept, people.agent, grant(people))
+    assert represented() is None, "only staff need it"
+    people.agent = people.register(roles=("officer",), department="civil-affairs")
+    people.sign_in(people.agent)
+    mandate = grant(people)
+    assert represented() is None, "otherwise anybody could exclude an officer by an offer"
+    change(people, commands.accept, people.agent, mandate)
+    assert represented() == [people.principal.subject]
+    change(people, commands.end, people.principal, mandate)
+    assert represented() is None

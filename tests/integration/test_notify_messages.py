@@ -22,6 +22,8 @@ from contracts.events import (
     CaseAccepted,
     CaseEvent,
     CaseEvidenceAnswered,
+    CaseReopened,
+    CaseResultRevoked,
     CaseResumed,
     CaseSubmitted,
     CaseSuspended,
@@ -79,6 +81,32 @@ def test_who_has_an_appointment_reads_its_day_in_the_inbox(
     [message] = inbox(notify_database, wang)["items"]
     assert message["event"] == told
     assert day is None or day in message["body"]["en"]
+
+
+@pytest.mark.parametrize(
+    ("kind", "facts", "is_void", "is_restored"),
+    [
+        (CaseReopened, (), False, False),
+        (CaseReopened, ("card",), True, False),
+        (CaseReopened, ("card", "N-0"), True, True),
+        (CaseResultRevoked, ("card", "error"), True, False),
+        (CaseResultRevoked, ("card", "error", "N-0"), True, True),
+    ],
+)
+def test_the_holder_reads_which_certificate_is_valid_now(
+    notify_database: Database,
+    wang: Actor,
+    kind: type[CaseEvent],
+    facts: tuple[str, ...],
+    is_void: bool,
+    is_restored: bool,
+) -> None:
+    event = kind("N-1", "elderly-card", "civil-affairs", "330100", "benefit", wang.subject, *facts)
+    tell(notify_database, envelope(event))
+    [message] = inbox(notify_database, wang)["items"]
+    body = message["body"]["en"]
+    assert ("no longer valid" in body, "is valid again" in body) == (is_void, is_restored)
+    assert ("do not need to do anything" in body) != is_void
 
 
 def deliveries(database: Database, actor: Actor) -> list[Any]:

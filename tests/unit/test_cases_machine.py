@@ -367,6 +367,7 @@ class Life(RuleBasedStateMachine):
                 assert before.delivered_by is None, "a result is delivered only once"
             case "reopen":
                 assert (after.decision, after.delivered_by) == (None, None)
+                self.asked = 0 if before.decision == "approved" else self.asked
 
     def keep_time(self, action: str, before: Case, change: Any) -> None:
         after = change.case

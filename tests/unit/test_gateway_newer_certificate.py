@@ -35,6 +35,15 @@ def test_the_page_asks_and_says_what_differs() -> None:
     assert 'name="newer" value="ask"' not in page.text
 
 
+@pytest.mark.parametrize("may_replace", [True, False])
+def test_who_has_reopened_the_case_alone_is_not_offered_to_replace(may_replace: bool) -> None:
+    asked = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
+    newer = NEWER | {"may_replace": may_replace}
+    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked, get_newer_certificate=newer)
+    page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    assert ('value="replace"' in page, say("rule.reopenedAlone") in page) == (may_replace, not may_replace)
+
+
 @pytest.mark.parametrize("choice", ["keep", "replace"])
 def test_the_choice_goes_with_the_approval(choice: str) -> None:
     rpc, door = staff(file=OFFERED)

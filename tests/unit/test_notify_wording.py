@@ -34,7 +34,7 @@ from services.notify.work_wording import render_work
 
 BASE_URL = "https://hall.example"
 NAMES = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}
-MAILED = (*topics.OF_CASES, *topics.OF_APPOINTMENTS, *topics.REMINDERS)
+MAILED = (*topics.OF_CASES, *topics.OF_APPOINTMENTS, *topics.OF_REVOCATIONS, *topics.REMINDERS)
 ESCALATED = "case.escalated"
 TO_OPERATORS = ("case.escalated-further", "case.escalated-unattended")
 GIVEN = (
@@ -67,7 +67,7 @@ def test_the_service_hears_each_event_that_it_tells() -> None:
     handlers = [getattr(handler, "nameko_entrypoints", ()) for handler in vars(NotifyService).values()]
     heard = {event for entrypoints in handlers for each in entrypoints for event in getattr(each, "types", ())}
     assert TOPIC_OF_EVENT.keys() & published <= heard
-    assert TOPIC_OF_EVENT.keys() - published <= topics.TO_STAFF.keys() | topics.OF_APPOINTMENTS.keys()
+    assert TOPIC_OF_EVENT.keys() - published <= {*topics.TO_STAFF, *topics.OF_APPOINTMENTS, *topics.OF_REVOCATIONS}
 
 
 @pytest.mark.parametrize("locale", LOCALES)

@@ -77,6 +77,7 @@ def act_on_case(
             change = staff.assigned_to_colleague(tx, change)
         if action == REOPEN:
             require_second_officer(tx, case, REOPEN, is_mistake=True)
+            change = issuing.reopen(tx, item, change)
         granted = require_granted(tx, case, item, asked) if action == "approve" else {}
     except (ActionNotAllowed, CorrectionAlreadyRequested) as refusal:
         named = outstanding.load_named_first(tx.session, case)

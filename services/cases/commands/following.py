@@ -32,8 +32,9 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
     parts = domain.ready(all_parts)
     # whoever decided the part does not know the applicant's language, so take it from a part that the applicant filed
     language = next((part.case.language for part in all_parts if part.case), None)
+    agents = {agent for part in all_parts if part.case for agent in (part.case.agents or "").split()}
     for part in parts:
-        case = begin_part(tx, joint, part, by=platform, language=language)
+        case = begin_part(tx, joint, part, by=platform, language=language, agents=" ".join(sorted(agents)) or None)
         declaring.hand_on(tx, case, platform)
     return bool(parts)
 
@@ -47,6 +48,7 @@ def begin_part(
     filed_hall: str | None = None,
     unused_consents: Mapping[str, str] | None = None,
     language: str | None = None,
+    agents: str | None = None,
     is_filed_with_it: bool = False,
 ) -> Case:
     """File one part of a joint case. Its item keeps the version that it had when the joint case was filed.
@@ -67,6 +69,7 @@ def begin_part(
         seen=seen,
         unused_consents=unused_consents or {},
         language=language,
+        agents=agents,
     )
     filed = file_case(tx, filing)
     assert filed is not None  # noqa: S101 - without a key nothing is filed twice

@@ -81,7 +81,7 @@ def record(tx: Transaction, number: str, outcome: object, note: object) -> None:
     store.save_check(tx.session, number, str(outcome), tx.actor.hand, tx.now)
     schedule.cancel(tx.session, LIMIT, number)
     _, result, _ = require_result(tx, number)
-    revokes = outcome == domain.UNTRUE and result.status == result_rules.VALID
+    revokes = outcome == domain.UNTRUE and result.is_revocable
     role = replace(tx.actor, roles=(states.OFFICER,))
     # if the result is revoked, the reason is entered only once, with the revocation
     enter(tx, case, CaseDeclarationChecked, role, None if revokes else said, outcome=outcome)

@@ -31,7 +31,7 @@ from services.cases.work.situation import Details, Missing
 def load_named_first(session: Session, case: Case) -> tuple[Missing, ...]:
     """Return what staff named in their first request for a correction. If there was no request, the history is not
     read."""
-    return () if case.asked_at is None else named_first(requests_in(store.load_history(session, case.number)))
+    return () if case.asked_at is None else named_first(store.load_history(session, case.number))
 
 
 def list_outstanding(

@@ -19,7 +19,7 @@ _ADVISERS: Final = Prepared(
         CASE WHEN department = :department THEN name END AS name,
         CASE WHEN department = :department THEN username END AS username
     FROM case_staff WHERE NOT is_system AND starts_with(:region, area) AND seen_at > :since
-        AND subject <> :applicant AND subject <> :me AND NOT EXISTS (
+        AND subject <> ALL (string_to_array(:excluded, ' ')) AND subject <> :me AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM case_staff.department OR 'officer' <> ALL (post.roles))
         )
@@ -42,7 +42,7 @@ def list_advisers(tx: Transaction, case: Case) -> Advisers:
     because nobody would read the question otherwise."""
     own = tx.actor.department
     values = {"department": own, "region": case.region, "since": tx.now - REMEMBERED}
-    rows = _ADVISERS.execute(tx.session, values | {"applicant": case.applicant, "me": tx.actor.hand}).all()
+    rows = _ADVISERS.execute(tx.session, values | {"excluded": case.applicant_side, "me": tx.actor.hand}).all()
     colleagues = [
         {"subject": row.subject, "name": row.name or row.subject, "username": row.username}
         for row in rows

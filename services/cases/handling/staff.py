@@ -70,7 +70,7 @@ _CALL = with_next(
 # `staff_posts` is checked, too, because somebody who has left may have a recent `seen_at`: their token was still valid
 _WHO_CAN = """
     FROM case_staff WHERE department = :department AND starts_with(:region, area) AND seen_at > :since
-        AND subject <> :applicant AND NOT EXISTS (
+        AND subject <> ALL (string_to_array(:excluded, ' ')) AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
                 AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
         )
@@ -89,7 +89,7 @@ _OFFICERS = text(f"SELECT subject, name, username {_WHO_CAN} AND NOT is_system")
 _OF_EACH_CASE = (
     _WHO_CAN.replace(":department", "coalesce(cases.handler, cases.department)")
     .replace(":region", "cases.region")
-    .replace(":applicant", "cases.applicant")
+    .replace(":excluded", "concat_ws(' ', cases.applicant, cases.agents)")
 )
 _TAKERS = text(
     f"SELECT number, subject, is_system FROM cases, LATERAL (SELECT subject, is_system {_OF_EACH_CASE}) AS taker"  # noqa: S608
@@ -273,7 +273,7 @@ def list_takers(tx: Transaction, numbers: Collection[str], accounts: Collection[
 def _where(case: Case, now: datetime) -> dict[str, Any]:
     """Return the parameters for queries about officers to whom the case can be assigned.
 
-    The applicant is one of the parameters, and is left out of the result, because nobody may work on their own case.
+    The applicant and their agents are left out of the result, because nobody may work on their own case.
     """
-    where = {"department": case.handled_by, "region": case.region, "applicant": case.applicant}
+    where = {"department": case.handled_by, "region": case.region, "excluded": case.applicant_side}
     return where | {"since": now - REMEMBERED}

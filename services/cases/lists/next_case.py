@@ -29,7 +29,7 @@ _OPEN = ", ".join(f"'{status}'" for status in states.OPEN)
 _NEXT: Final = " UNION ALL ".join(
     f"(SELECT number, due_on, sequence FROM cases WHERE {whose} AND status IN ({_OPEN})"  # noqa: S608
     " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL"
-    " AND (assignee IS NULL OR assignee = :me) AND applicant <> :me"
+    f" AND (assignee IS NULL OR assignee = :me) AND {cases.NOT_OWN}"
     " AND NOT EXISTS (SELECT FROM case_reservations AS kept WHERE kept.number = cases.number"
     " AND kept.sequence = cases.sequence AND kept.officer <> :me AND kept.until > :now)"
     f" AND {in_area()} ORDER BY due_on, number LIMIT 1)"
@@ -106,4 +106,4 @@ def _take(tx: Transaction, due_on: date, number: str) -> str | None:
 
 def _values(tx: Transaction, due_on: date, number: str) -> dict[str, Any]:
     who = {"department": tx.actor.department, "me": tx.actor.subject, "area": area_of(tx.actor)}
-    return {**who, "now": tx.now, "due_on": due_on, "number": number}
+    return {**who, "represents": list(tx.actor.represents), "now": tx.now, "due_on": due_on, "number": number}

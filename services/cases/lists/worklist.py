@@ -137,7 +137,8 @@ def list_work(
 def _look_beside(tx: Transaction, listed: Sequence[Case]) -> Mapping[str, list[dict[str, Any]]]:
     statement = _BESIDE_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _BESIDE
     limits = {"today": day_of(tx.now), "most": MOST_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
-    values = {"me": tx.actor.hand, **limits, **officers.values_of(tx), **outstanding.values_of(listed)}
+    me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
+    values = {**me, **limits, **officers.values_of(tx), **outstanding.values_of(listed)}
     return statement.execute(tx.session, values)
 
 

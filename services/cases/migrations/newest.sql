@@ -39,6 +39,14 @@ BEGIN
     RETURN body || ((10 - total % 10) % 10)::text;
 END $$;
 
+CREATE FUNCTION note_agent() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+                UPDATE cases SET agents = concat_ws(' ', agents, NEW.actor_subject) WHERE number = NEW.number
+                    AND NEW.actor_subject <> ALL (string_to_array(coalesce(agents, ''), ' '));
+                RETURN NULL;
+            END $$;
+
 CREATE FUNCTION note_reopening() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -265,6 +273,7 @@ CREATE TABLE cases (
     advisers text,
     appointment_on date,
     reach text,
+    agents text,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1035,7 +1044,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0080');
+INSERT INTO alembic_version VALUES ('0081');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1496,6 +1505,8 @@ CREATE TRIGGER count_anew AFTER UPDATE OF form ON cases FOR EACH ROW WHEN ((old.
 CREATE TRIGGER item_versions_stay BEFORE DELETE OR UPDATE ON item_versions FOR EACH ROW EXECUTE FUNCTION refuse_change_of_item();
 
 CREATE TRIGGER look_at_seal AFTER UPDATE OF status, valid_until ON results FOR EACH ROW WHEN (((old.status IS DISTINCT FROM new.status) OR (old.valid_until IS DISTINCT FROM new.valid_until))) EXECUTE FUNCTION look_at_seal();
+
+CREATE TRIGGER note_agent AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.actor = 'agent'::text)) EXECUTE FUNCTION note_agent();
 
 CREATE TRIGGER note_reopening AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.event = 'case.reopened'::text)) EXECUTE FUNCTION note_reopening();
 

@@ -96,7 +96,8 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
 
 def whose(tx: Transaction) -> dict[str, Any]:
     """Return the values of `store.FOR_ME`."""
-    return {"department": tx.actor.department or "", "me": tx.actor.hand, "area": area_of(tx.actor)}
+    me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
+    return {"department": tx.actor.department or "", "area": area_of(tx.actor), **me}
 
 
 def _asked_view(opinion: Opinion) -> dict[str, Any]:

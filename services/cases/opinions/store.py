@@ -13,6 +13,7 @@ from chassis.areas import in_area
 from chassis.database import Session
 from chassis.prepared import Prepared
 from services.cases.opinions.domain import ENDED, Opinion
+from services.cases.store import NOT_OWN
 from services.cases.work.case import Case
 from services.cases.work.states import OPEN
 
@@ -41,7 +42,7 @@ FOR_ME: Final = f"""
     opinion.department = :department AND opinion.ended_at IS NULL
     AND (opinion.officer IS NULL OR opinion.officer = :me) AND EXISTS (
         SELECT FROM cases WHERE cases.number = opinion.number
-            AND cases.applicant <> :me AND cases.status IN ({_OPEN}) AND {in_area("cases.region")}
+            AND {NOT_OWN} AND cases.status IN ({_OPEN}) AND {in_area("cases.region")}
     )
 """
 """The SQL condition for the open questions that an officer can answer."""

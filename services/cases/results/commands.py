@@ -19,9 +19,8 @@ from services.cases.catalogue.model import LANGUAGES, ServiceItem
 from services.cases.changing import enter
 from services.cases.handling import once, outdating
 from services.cases.handling.work_notices import tell_of_lost_basis
-from services.cases.results import domain, sealing, store
+from services.cases.results import domain, issuing, sealing, store
 from services.cases.results.domain import Result
-from services.cases.results.issuing import undo
 from services.cases.results.limits import ResultKeys, too_many
 from services.cases.results.photos import photo_of
 from services.cases.results.reading import issuer_in, require_result
@@ -138,18 +137,15 @@ def revoke(tx: Transaction, number: str, reason: object, note: object, versions:
 
     Only an officer of the deciding department may do so, with a reason and an explanation for the holder. An approval
     is taken back by two officers (`second_officer`). `versions` are those of the case that the officer has read. Raise
-    `NotFound`, `NotPermitted`, `CaseChanged`, `ActionNotAllowed` if the result is no longer valid, or `InvalidInput`.
+    `NotFound`, `NotPermitted`, `CaseChanged`, `ActionNotAllowed` if the result has ended for good, or `InvalidInput`.
     """
     with outdating.telling_changes(tx, versions):
         case, result, said = require_revocable(tx, number, reason, note, versions)
     require_second_officer(tx, case, REVOKE, is_mistake=reason == domain.ERROR)
     end_request(tx, case, (REVOKE,))
-    if reason == domain.ERROR:
-        undo(tx, case, tx.item(case.item, case.item_version), domain.ERROR)
-    else:
-        store.revoke(tx.session, case.number, str(reason), tx.now)
+    revocation = issuing.revoke(tx, case, tx.item(case.item, case.item_version), str(reason))
     revoked = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
-    event = case.event(CaseResultRevoked, paper=result.paper, reason=reason)
+    event = case.event(CaseResultRevoked, paper=result.paper, reason=reason, restored=revocation.restored)
     role = replace(tx.actor, roles=(states.OFFICER,))
     cases.save_change(tx.session, Change(revoked, (event,), role, {"reason": reason}), said)
     tell_of_lost_basis(tx, revoked)
@@ -172,6 +168,6 @@ def require_revocable(
         faults.append(Fault(pointer="/reason", rule="enum", value=list(domain.REVOCATION_REASONS)))
     if faults:
         raise InvalidInput(faults)
-    if result.status != domain.VALID:
+    if not result.is_revocable:
         raise ActionNotAllowed("revoke_result", result.status)
     return case, result, said or ""

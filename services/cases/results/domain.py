@@ -104,6 +104,11 @@ class Result:
     def document_number(self) -> str:
         return f"{self.number}-{self.serial}"
 
+    @property
+    def is_revocable(self) -> bool:
+        """Whether the result is valid, or can become valid again when its successor is taken back."""
+        return self.status == VALID or (self.status, self.end_reason) == (SUPERSEDED, RENEWED)
+
     def status_on(self, day: date) -> str:
         """Return the status on this day: `valid`, `superseded`, `revoked` or `expired`.
 

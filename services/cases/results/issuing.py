@@ -11,7 +11,7 @@ from typing import Any, Final
 from chassis import outbox, schedule, typed_codes
 from chassis.working_days import day_of, start_of
 from contracts.errors import Fault, InvalidInput
-from contracts.events import ResultIssued
+from contracts.events import CaseReopened, ResultIssued
 from services.cases import forms
 from services.cases import store as cases
 from services.cases.case_number import filing_day
@@ -20,6 +20,7 @@ from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.results import domain, numbering, sealing, store, succession
 from services.cases.results.domain import Content, Result
 from services.cases.results.succession import Held
+from services.cases.second_officer.needing import may_replace_newer
 from services.cases.transaction import Transaction
 from services.cases.work import renewal
 from services.cases.work.case import Case, Change
@@ -41,14 +42,28 @@ class Said:
     newer: str | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class Revocation:
+    """What a revocation means for the holder: whether a valid approval has ended, and the number of the case whose
+    certificate is valid again (`-` if there is none)."""
+
+    was_valid: bool
+    restored: str = "-"
+
+
+def reopen(tx: Transaction, item: ServiceItem, change: Change) -> Change:
+    """Revoke the result of a reopened case, and return the change with an event that says what the holder has lost."""
+    revocation = revoke(tx, change.case, item, domain.REOPENED)
+    revoked = item.description.get("result", {}).get("code", domain.DECISION) if revocation.was_valid else "-"
+    return replace(change, events=(change.case.event(CaseReopened, revoked=revoked, restored=revocation.restored),))
+
+
 def follow(tx: Transaction, item: ServiceItem, change: Change, action: str, said: Said) -> None:
-    """Issue the result of a decision. If the case is reopened, revoke its result. Ignore other actions.
+    """Issue the result of a decision. Ignore other actions.
 
     Raise `InvalidInput` if the officer has to be asked which certificate is to be valid, or if it would lack answers.
     """
-    if action == "reopen":
-        undo(tx, change.case, item, domain.REOPENED)
-    elif change.case.decision and action in ("approve", "refuse"):
+    if change.case.decision and action in ("approve", "refuse"):
         _issue(tx, item, change, said)
 
 
@@ -57,7 +72,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> No
     declared: dict[str, Any] = item.description.get("result", {})
     is_granted = decision == "approved"
     issued_on = filing_day(tx.now)
-    store.supersede(tx.session, case.number, tx.now)
+    store.supersede(tx.session, case.number, tx.now, is_approved=is_granted)
     found = cases.load_case_with_form(tx.session, case.number)
     answers = found[1] if found else {}
     if is_granted and (unanswered := item.list_unanswered(answers)):
@@ -149,6 +164,8 @@ def _insert_in_place(
     if later is not None and said.newer == renewal.ASK:
         raise InvalidInput([Fault(pointer="/newer", rule="choose", value=later.result.number)])
     stays = later is not None and said.newer != renewal.REPLACE
+    if later is not None and not stays and not may_replace_newer(tx, case):
+        raise InvalidInput([Fault(pointer="/newer", rule="reopenedAlone", value=later.result.number)])
     valid = [each for each in same if each.result.status == domain.VALID]
     former = [*valid, *(one for each in valid for one in succession.behind(held, each.result.id) if one.is_standing)]
     former = [each for each in former if each.result.number != case.number and (each.order < order or not stays)]
@@ -157,9 +174,6 @@ def _insert_in_place(
     if later is not None and stays:
         result = replace(result, status=domain.SUPERSEDED, ended_at=result.issued_at, end_reason=domain.RENEWED)
         store.insert(tx.session, tx.seals.results, result, content, replaced_by=later.result.id)
-        if VALID_UNTIL not in {**granted_in(item.description), **said.granted}:
-            # the days of this approval count, too
-            store.extend(tx.session, later.result.id, result.valid_until)
     else:
         # it counts more than that one, and not more than what was filed after that one
         preferred_at = later.since + timedelta.resolution if later is not None else None
@@ -195,23 +209,27 @@ def _last_day(
     return succession.last_day_after(result.issued_on, declared.get("valid_months"), [*former, *own], renewed)
 
 
-def undo(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> None:
-    """Revoke the result of a decision that was wrong, or is reviewed. The certificate before it is valid again."""
+def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revocation:
+    """Revoke the result of a case. If a valid certificate was a mistake or is reviewed, the one before it is valid
+    again."""
     declared: dict[str, Any] = item.description.get("result", {})
     replaces = bool(declared.get("replaces_by"))
     if replaces:
-        # before any row is locked, as in `_insert_in_place`
+        # before any row is locked, as in `_insert_in_place`. Otherwise a replaced certificate could be restored while
+        # it is being revoked
         store.take_turns(tx.session, case.applicant, declared["code"])
     revoked = store.revoke(tx.session, case.number, reason, tx.now)
-    if not replaces or not revoked:
-        return
+    if not replaces or revoked is None or reason not in (domain.ERROR, domain.REOPENED):
+        return Revocation(was_valid=revoked is not None)
     held = store.list_line(tx.session, tx.seals.results, case.applicant, declared["code"])
     # where the office grants the last day, it may have given fewer days on purpose
-    keeps_day = VALID_UNTIL in granted_in(item.description)
-    heir = succession.heir(held, revoked[0], filing_day(tx.now), keeps_day=keeps_day)
-    if heir is not None:
-        store.restore(tx.session, heir, instead_of=revoked[0])
-        plan_reminder(tx, heir, tx.item(heir.item, heir.item_version), is_restored=True)
+    keeps_day, today = VALID_UNTIL in granted_in(item.description), filing_day(tx.now)
+    heir = succession.heir(held, revoked, today, keeps_day=keeps_day)
+    if heir is None:
+        return Revocation(was_valid=True)
+    store.restore(tx.session, heir, instead_of=revoked)
+    plan_reminder(tx, heir, tx.item(heir.item, heir.item_version), is_restored=True)
+    return Revocation(was_valid=True, restored=heir.number if heir.status_on(today) == domain.VALID else "-")
 
 
 def plan_reminder(tx: Transaction, result: Result, item: ServiceItem, *, is_restored: bool = False) -> None:

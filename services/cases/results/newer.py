@@ -9,14 +9,15 @@ from services.cases import looks
 from services.cases import store as cases
 from services.cases.case_number import filing_day, is_case_number
 from services.cases.results import domain, store, succession
+from services.cases.second_officer.needing import may_replace_newer
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.work import people, states
 
 
 def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
-    """Return `{"number", "submitted_at", "answers"}` of the later application whose certificate is valid, if any.
-    The officer who approves an older one reads it.
+    """Return `{"number", "submitted_at", "may_replace", "answers"}` of the later application whose certificate is
+    valid, if any. The officer who approves an older one reads it.
 
     `answers` are those that both certificates would state and that differ, each with `here` and `there`. Only staff who
     may see both cases get an answer. The access is logged.
@@ -42,6 +43,7 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     return {
         "number": other.number,
         "submitted_at": time_view(other.submitted_at),
+        "may_replace": may_replace_newer(tx, case),
         "answers": [
             {
                 "title": properties[name]["x-title"],

@@ -110,7 +110,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
 
 def _revoking(tx: Transaction, case: Case, result: Result) -> dict[str, bool]:
     """Return whether the reader may revoke the result alone, or else by asking a colleague to confirm it."""
-    is_possible = result.status == domain.VALID and people.is_competent(tx.actor, case)
+    is_possible = result.is_revocable and people.is_competent(tx.actor, case)
     is_shared = is_possible and needs_second_officer(tx, case, REVOKE, is_mistake=True)
     return {"may_revoke": is_possible and not is_shared, "may_ask_to_revoke": is_shared}
 

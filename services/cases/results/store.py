@@ -20,9 +20,27 @@ from services.cases.results.succession import Held
 MOST_OF_A_KIND: Final = 200
 
 _NAMES = tuple(each.name for each in fields(Result) if each.name != "region")
+# only another approval replaces an approval, but releases up to 0.4 stored `superseded` after a refusal, too
+_STATUS = """
+    CASE WHEN status = 'superseded' AND end_reason = 'reopened' AND decision = 'approved' AND NOT EXISTS (
+        SELECT FROM cases WHERE cases.number = results.number AND cases.decision = 'approved'
+    ) THEN 'revoked' ELSE status END AS status
+"""
 _COLUMNS = ", ".join(
-    ("CAST(id AS text) AS id", *_NAMES[1:], "(SELECT region FROM cases WHERE cases.number = results.number) AS region")
+    (
+        "CAST(id AS text) AS id",
+        *(_STATUS if name == "status" else name for name in _NAMES[1:]),
+        "(SELECT region FROM cases WHERE cases.number = results.number) AS region",
+    )
 )
+# replicas of the former release do not write `replaced_by`: there a certificate ends when the next one is issued
+_REPLACED_BY = """
+    coalesce(r.replaced_by, (
+        SELECT next.id FROM results next
+        WHERE next.holder = r.holder AND next.issued_at = r.ended_at AND next.paper = r.paper
+            AND r.end_reason = 'renewed' AND next.id <> r.id ORDER BY next.number, next.serial LIMIT 1
+    ))
+"""
 _INSERT = text(
     f"""
     INSERT INTO results ({", ".join(_NAMES)}, code_hash, content, replaced_by, preferred_at, number_hashes)
@@ -33,14 +51,20 @@ _INSERT = text(
     """  # noqa: S608
 )
 _REVOKE = text(
-    "UPDATE results SET status = 'revoked', ended_at = :now, end_reason = :reason"
-    " WHERE number = :number AND status = 'valid' RETURNING CAST(id AS text)"
+    f"""
+    UPDATE results AS r SET status = 'revoked', ended_at = coalesce(r.ended_at, :now), end_reason = :reason,
+        replaced_by = {_REPLACED_BY}
+    FROM (SELECT id, status FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1) AS newest
+    WHERE r.id = newest.id AND (r.status = 'valid' OR r.end_reason = 'renewed')
+    RETURNING CAST(r.id AS text) AS id, newest.status = 'valid' AND r.decision = 'approved' AS was_valid
+    """  # noqa: S608
 )
 # a result that was revoked by a review becomes superseded and keeps the time of its end; a result that an officer has
 # revoked stays revoked, with the reason
 _SUPERSEDE = text(
     "UPDATE results SET status = 'superseded', ended_at = coalesce(ended_at, :now), end_reason = 'reopened'"
     " WHERE number = :number AND (status = 'valid' OR (status = 'revoked' AND end_reason = 'reopened'))"
+    " AND (decision = 'refused' OR :is_approved)"
 )
 _RENEW = text(
     "UPDATE results SET status = 'superseded', ended_at = :now, end_reason = 'renewed', replaced_by = CAST(:by AS uuid)"
@@ -67,17 +91,14 @@ _PASS_ON = text(
 )
 # without this lock two decisions at the same time would not see each other's certificate
 _ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('certificate ' || :paper || ' ' || :holder, 0))")
-# replicas of the former release do not write `replaced_by`: there a certificate ends when the next one is issued
+# releases up to 0.4 did not revoke a replaced certificate whose declaration was found untrue
 _LINE = text(
     f"""
     SELECT CAST(r.id AS text) AS id, {", ".join(f"r.{name}" for name in _NAMES[1:])}, c.region, r.content,
         coalesce(r.preferred_at, j.submitted_at, c.submitted_at) AS since,
-        CAST(coalesce(r.replaced_by, (
-            SELECT next.id FROM results next
-            WHERE next.holder = r.holder AND next.issued_at = r.ended_at AND next.paper = r.paper
-                AND r.end_reason = 'renewed' AND next.id <> r.id ORDER BY next.number, next.serial LIMIT 1
-        )) AS text) AS replaced_by,
+        CAST({_REPLACED_BY} AS text) AS replaced_by,
         c.status = 'closed' AND c.decision = 'approved'
+            AND NOT EXISTS (SELECT FROM declaration_checks k WHERE k.number = r.number AND k.outcome = 'untrue')
             AND r.serial = (SELECT max(serial) FROM results own WHERE own.number = r.number) AS is_decided
     FROM results r JOIN cases c ON c.number = r.number LEFT JOIN joint_cases j ON j.number = c.joint
     WHERE r.holder = :holder AND r.paper = :paper AND r.form = 'certificate'
@@ -172,14 +193,17 @@ def insert(
     session.execute(_INSERT, asdict(result) | {"code_hash": hash_code(content.code), "content": sealed} | place)
 
 
-def revoke(session: Session, number: str, reason: str, now: datetime) -> list[str]:
-    """Revoke the valid result of a case, and return its id, or nothing if it has none. The case must be locked."""
-    return list(session.execute(_REVOKE, {"number": number, "reason": reason, "now": now}).scalars())
+def revoke(session: Session, number: str, reason: str, now: datetime) -> str | None:
+    """Revoke the newest result of a case, also if a newer certificate has replaced it. Return its id if it was a valid
+    approval. The case must be locked."""
+    row = session.execute(_REVOKE, {"number": number, "reason": reason, "now": now}).one_or_none()
+    return row.id if row and row.was_valid else None
 
 
-def supersede(session: Session, number: str, now: datetime) -> None:
-    """Mark the earlier results of a case as superseded. The case must be locked."""
-    session.execute(_SUPERSEDE, {"number": number, "now": now})
+def supersede(session: Session, number: str, now: datetime, *, is_approved: bool) -> None:
+    """Mark the earlier results of a case as superseded by a new decision. After a refusal, earlier approvals stay
+    revoked. The case must be locked."""
+    session.execute(_SUPERSEDE, {"number": number, "now": now, "is_approved": is_approved})
 
 
 def take_turns(session: Session, holder: str, paper: str) -> None:

@@ -21,7 +21,7 @@ class Held:
 
     `since` is the time when its application was filed, or when an officer has decided that it counts more than a newer
     one. `replaced_by` is the id of the certificate that has taken its place. `is_decided` says that the approval is
-    still the last decision on its case.
+    still the last decision on its case, and that no check has found its declarations untrue.
     """
 
     result: Result

@@ -28,13 +28,15 @@ makes it unnecessary."""
 
 @dataclass(frozen=True, slots=True)
 class Approval:
-    """The last approval of a case. `is_valid` says whether the applicant still has its result, and `is_taken` whether
-    anybody has downloaded the result."""
+    """The last approval of a case. `counts` says whether its result is valid, or can become valid again when its
+    successor is taken back. `is_taken` says whether anybody has downloaded the result. `is_sanctioned` says whether it
+    was revoked for another reason than a mistake, or its declarations were found untrue."""
 
     by: str
     at: datetime
-    is_valid: bool
+    counts: bool
     is_taken: bool
+    is_sanctioned: bool
 
     def can_be_undone_by(self, officer: str, now: datetime) -> bool:
         """Return whether this officer has approved by mistake and can still undo it alone."""

@@ -26,19 +26,35 @@ def needs_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: b
     The department's supervisor may act alone, and so may an officer who confirms a colleague's request. An officer who
     has approved by mistake (`is_mistake`) may undo that for some minutes, unless the result was already given out. A
     finding that a declaration is untrue bars the applicant for years, so it is never only the correction of a mistake.
+    Reopening a case cancels such a finding, or a revocation, so it needs as many officers as these did.
     """
-    if tx.asked_by is not None or (tx.actor.has_role(states.SUPERVISOR) and people.is_competent(tx.actor, case)):
+    if tx.asked_by is not None or _is_supervisor(tx, case):
         return False
     if act == UNTRUE:
         return True
     if case.status != states.CLOSED or case.decision != "approved":
         return False
     approval = store.load_approval(tx.session, case.number)
-    if approval is None:
+    if approval is None or approval.is_sanctioned:
         return True
     is_given_out = case.delivered_by is not None or case.papers in _GONE
     is_undone = is_mistake and not is_given_out and approval.can_be_undone_by(tx.actor.hand, tx.now)
-    return approval.is_valid and not is_undone
+    return approval.counts and not is_undone
+
+
+def may_replace_newer(tx: Transaction, case: Case) -> bool:
+    """Return whether the actor may approve the case so that it replaces the certificate of a later application.
+
+    One officer may reopen a refusal. If they could then do this, too, any old case would let them end a certificate
+    alone, without the applicant having asked for anything.
+    """
+    if case.reopened_at is None or _is_supervisor(tx, case):
+        return True
+    return store.load_lone_reopener(tx.session, case.number) != tx.actor.hand
+
+
+def _is_supervisor(tx: Transaction, case: Case) -> bool:
+    return tx.actor.has_role(states.SUPERVISOR) and people.is_competent(tx.actor, case)
 
 
 def end_request(tx: Transaction, case: Case, acts: Collection[str] = ACTS) -> None:

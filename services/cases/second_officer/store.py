@@ -20,18 +20,34 @@ _COLUMNS: Final = ", ".join("CAST(id AS text) AS id" if name == "id" else name f
 _APPROVAL = Prepared(
     "last_approval",
     """
-    SELECT entry.actor_subject, entry.at, coalesce(result.status = 'valid', true) AS is_valid, EXISTS (
+    SELECT entry.actor_subject, entry.at,
+        result.id IS NULL OR result.status = 'valid' OR coalesce(result.end_reason = 'renewed', false) AS counts,
+    EXISTS (
         SELECT FROM result_downloads WHERE result_downloads.result = result.id
     ) OR EXISTS (
         -- also if it was undone: nobody but the applicant knows whether they have it
         SELECT FROM case_history AS later
         WHERE later.number = entry.number AND later.event = 'case.delivered' AND later.sequence > entry.sequence
-    ) AS is_taken
+    ) AS is_taken, coalesce(result.status = 'revoked' AND result.end_reason NOT IN ('error', 'reopened'), false)
+    OR EXISTS (
+        SELECT FROM declaration_checks AS k WHERE k.number = entry.number AND k.outcome = 'untrue'
+    ) AS is_sanctioned
     FROM case_history AS entry LEFT JOIN LATERAL (
-        SELECT id, status FROM results WHERE number = entry.number ORDER BY serial DESC LIMIT 1
+        SELECT id, status, end_reason FROM results WHERE number = entry.number ORDER BY serial DESC LIMIT 1
     ) AS result ON true
     WHERE entry.number = :number AND entry.event = 'case.approved' ORDER BY entry.sequence DESC LIMIT 1
     """,
+)
+_REOPENED_ALONE_BY = text(
+    """
+    SELECT entry.actor_subject FROM (
+        SELECT number, at, actor_subject FROM case_history WHERE number = :number AND event = 'case.reopened'
+        ORDER BY sequence DESC LIMIT 1
+    ) AS entry WHERE NOT EXISTS (
+        SELECT FROM second_officer_requests AS request WHERE request.number = entry.number AND request.act = 'reopen'
+            AND request.outcome = 'confirmed' AND request.ended_at = entry.at
+    )
+    """
 )
 _ADD = text(
     f"""
@@ -77,6 +93,11 @@ def load_approval(session: Session, number: str) -> Approval | None:
     """Return the last approval of a case. Return None if the case was never approved here."""
     row = _APPROVAL.execute(session, {"number": number}).one_or_none()
     return None if row is None else Approval(*row)
+
+
+def load_lone_reopener(session: Session, number: str) -> str | None:
+    """Return the officer who last reopened the case, unless they confirmed a colleague's request by it."""
+    return session.execute(_REOPENED_ALONE_BY, {"number": number}).scalar()
 
 
 def add(session: Session, case: Case, request: Request) -> None:

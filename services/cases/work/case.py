@@ -21,6 +21,7 @@ class Case:
     system. This system is also in `system` until an officer takes the case back.
 
     `asked_at` is the time of the last request for a correction; the first request names everything that is missing.
+    Reopening an approved case resets it.
     `answer_by` is the last day for the applicant's answer. If it was counted, it is the last of `answer_days` working
     days after `answer_from`. `joint` is the number of the joint case that it belongs to.
 
@@ -34,6 +35,9 @@ class Case:
 
     `advisers` are those who are asked for an opinion on the case now (`services.cases.opinions`), separated by spaces:
     a department, or one of its officers as `department/account`. They may read the case until then.
+
+    `agents` are the accounts of the guardians and agents who have acted for the applicant in this case, separated by
+    spaces. A trigger on the history adds them.
 
     `appointment_on` is the day of the site visit, the hearing or the like for which the case is suspended. The history
     has the rest of the appointment.
@@ -83,6 +87,7 @@ class Case:
     advisers: str | None = None
     appointment_on: date | None = None
     reach: str | None = None
+    agents: str | None = None
 
     @property
     def is_with_system(self) -> bool:
@@ -94,6 +99,11 @@ class Case:
         """Return the account of the officer who works on the case. Return None if a system has it, so that warnings go
         to the department."""
         return None if self.is_with_system else self.assignee
+
+    @property
+    def applicant_side(self) -> str:
+        """Return the accounts of the applicant and of the agents who have acted for them, separated by spaces."""
+        return f"{self.applicant} {self.agents}" if self.agents else self.applicant
 
     @property
     def handled_by(self) -> str:

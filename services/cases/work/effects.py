@@ -140,6 +140,9 @@ def _reopened(situation: Situation, moved: Case) -> dict[str, Any]:
     procedure = situation.procedure
     step = procedure.acceptance if moved.status == states.SUBMITTED else procedure.step(moved.step, moved.status)
     again: dict[str, Any] = {"delivered_by": None, "reopened_at": situation.at}
+    if situation.case.decision == "approved":
+        # a new round of correction begins: the review may have found something that nobody had asked for
+        again["asked_at"] = None
     if situation.case.papers in (states.RESULT_UNDER_WAY, states.RESULT_AT_HALL):
         # the hall has the old result, so the department has to send it the next one, too
         again["papers"] = states.RECEIVED

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from contracts import regions
 from contracts.actors import Actor
-from contracts.errors import ASSIGNMENT, NotFound, NotPermitted, StepUpRequired
+from contracts.errors import ASSIGNMENT, OWN_CASE, NotFound, NotPermitted, StepUpRequired
 from services.cases.work.case import Case
 from services.cases.work.states import ADVISER, CITIZEN, CLERK, COUNTER, ENDED, OFFICER, PARTNER, PROGRAM, STAFF
 
@@ -100,11 +100,18 @@ def require_mandate_for(actor: Actor, item: str) -> None:
         raise NotPermitted("submit_case")
 
 
+def is_own(actor: Actor, case: Case) -> bool:
+    """Return whether the case counts as the actor's own: they are its applicant, are the applicant's guardian or agent,
+    or have acted for the applicant in it."""
+    return actor.subject in case.applicant_side.split() or case.applicant in actor.represents
+
+
 def parts_of(actor: Actor, case: Case) -> tuple[str, ...]:
     """Return the actor's roles in this case. If there are none, the case does not exist for the actor.
 
-    An applicant has no other role, because nobody decides on their own case. If a case was passed to another
-    department, both departments see it. An officer of a region's hall sees the cases that are decided in that region.
+    An applicant has no other role, because nobody decides on their own case. For the same reason, staff have no role
+    in the case of somebody whom they represent. If a case was passed to another department, both departments see it. An
+    officer of a region's hall sees the cases that are decided in that region.
     Whoever is asked for an opinion sees the case while the question is open.
     """
     if actor.mandate is not None and not actor.mandate.covers(case.item, case.number):
@@ -114,6 +121,8 @@ def parts_of(actor: Actor, case: Case) -> tuple[str, ...]:
         return ()
     if actor.subject == case.applicant:
         return (CITIZEN,)
+    if is_own(actor, case):
+        return ()
     in_department = is_of_department(actor, case)
     if is_program(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
@@ -135,7 +144,7 @@ def party_of(department: str, account: str | None = None) -> str:
 def is_adviser(actor: Actor, case: Case) -> bool:
     """Return whether this officer, or their department, is asked for an opinion on the case now. Programs are never
     asked, and neither is the applicant."""
-    if case.advisers is None or case.status in ENDED or actor.subject == case.applicant or actor.program is not None:
+    if case.advisers is None or case.status in ENDED or is_own(actor, case) or actor.program is not None:
         return False
     if not (is_staff(actor) and actor.has_role(OFFICER) and regions.is_competent(actor, actor.department, case.region)):
         return False
@@ -187,4 +196,6 @@ def refusal_to_stranger(actor: Actor, case: Case, action: str) -> Exception:
     for a case that does not exist."""
     if actor.program is not None:
         return NotPermitted(action, ASSIGNMENT)
-    return NotPermitted(action) if actor.has_role(OFFICER) and actor.mandate is None else NotFound("case", case.number)
+    if not actor.has_role(OFFICER) or actor.mandate is not None:
+        return NotFound("case", case.number)
+    return NotPermitted(action, OWN_CASE) if is_own(actor, case) else NotPermitted(action)

@@ -11,7 +11,13 @@ from datetime import datetime
 from typing import Any, Final
 
 from contracts.errors import Fault
-from contracts.events import CaseProvisionallyAccepted, CorrectionRequested, DeliveryUndone, DocumentsUndone
+from contracts.events import (
+    CaseApproved,
+    CaseProvisionallyAccepted,
+    CorrectionRequested,
+    DeliveryUndone,
+    DocumentsUndone,
+)
 from services.cases.forms import NOT_ASKED, escaped
 from services.cases.work.situation import Missing
 
@@ -61,9 +67,19 @@ def undone_in(history: Sequence[Any]) -> set[int]:
     return {row.details["entry"] for row in history if row.event in _UNDOING}
 
 
-def named_first(requests: Sequence[Request]) -> tuple[Missing, ...]:
-    """Return the things that the first request for a correction named. Only these may be requested again."""
-    return next((each.named for each in requests if each.event == CorrectionRequested.type), ())
+def named_first(history: Sequence[Any]) -> tuple[Missing, ...]:
+    """Return the things that the first request for a correction named. Only these may be requested again.
+
+    An approval ends a round of correction. If there were requests in several rounds, the last of these rounds counts.
+    """
+    named: tuple[Missing, ...] = ()
+    is_first = True
+    for row in history:
+        if row.event == CaseApproved.type:
+            is_first = True
+        elif row.event == CorrectionRequested.type and is_first:
+            named, is_first = _named(row), False
+    return named
 
 
 def empty_fields(named: Sequence[Missing], item: Mapping[str, Any], form: Mapping[str, Any]) -> list[Fault]:

@@ -17,6 +17,8 @@ from services.identity.mandates.tables import mandates
 
 _ROW = [mandates.c[field.name] for field in fields(Mandate)]
 _MOST = 200
+_MAX_PRINCIPALS = 30
+"""How many people an access token names at most. It has to fit into an HTTP header."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +77,15 @@ def has_guardian(session: Session, subject: str, now: datetime) -> bool:
     row = mandates.c
     live = (row.principal == subject, row.kind == GUARDIANSHIP, row.ended_at.is_(None), row.ends_at > now)
     return session.execute(select(row.id).where(*live).limit(1)).first() is not None
+
+
+def list_principals(session: Session, agent: str, now: datetime) -> list[str]:
+    """Return the people for whom this person may act now: wards first, then by the newest permission."""
+    row = mandates.c
+    live = (row.agent == agent, row.accepted_at.is_not(None), row.ended_at.is_(None), row.ends_at > now)
+    found = select(row.principal).where(*live).group_by(row.principal).limit(_MAX_PRINCIPALS)
+    is_ward, newest = func.bool_or(row.kind == GUARDIANSHIP), func.max(row.created_at)
+    return list(session.execute(found.order_by(is_ward.desc(), newest.desc(), row.principal)).scalars())
 
 
 def lock_account(session: Session, subject: str) -> None:

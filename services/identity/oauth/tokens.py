@@ -23,6 +23,7 @@ from contracts.events import EvidenceAnswered
 from services.identity.accounts.domain import Account
 from services.identity.assurance import TWO_FACTORS, level_of
 from services.identity.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, may_know_work
+from services.identity.mandates.store import list_principals
 from services.identity.oauth import refreshing
 from services.identity.oauth.claims import values_of
 from services.identity.oauth.claims_request import ClaimsRequest
@@ -165,6 +166,9 @@ def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, sc
     """
     session, issuer, now = provider.session, provider.issuer, provider.now
     claims = _personal_claims(issuer, client, grantee)
+    if claims["roles"] and (principals := list_principals(session, grantee.account.subject, now)):
+        # staff may not work on the cases of people for whom they act
+        claims["represents"] = principals
     tokens = _api_token(issuer, client, claims, scope, _Life(now, provider.dpop_jkt))
     if grantee.claimed is not None:
         tokens["refresh_token"] = refreshing.issue_next(session, client, grantee.claimed, now)

@@ -81,6 +81,14 @@ OF_APPOINTMENTS: Final = {APPOINTMENT_MADE: ACTION, APPOINTMENT_MOVED: ACTION, A
 """The names of the texts about the appointment for which a case is suspended. `case.suspended` and `case.resumed` say
 what has happened to it."""
 
+REOPENED_REVOKED: Final = "case.reopened-revoked"
+REOPENED_RESTORED: Final = "case.reopened-restored"
+REVOKED_RESTORED: Final = "case.result-revoked-restored"
+OF_REVOCATIONS: Final = {REOPENED_REVOKED: ACTION, REOPENED_RESTORED: ACTION, REVOKED_RESTORED: ACTION}
+"""The names of the texts that replace those of `case.reopened` and `case.result-revoked` if a review has ended a valid
+approval, or an earlier certificate is valid again."""
+_REVOKED: Final = ("case.result-revoked", REVOKED_RESTORED)
+
 APPOINTMENT_NEAR: Final = "reminder.appointment"
 REMINDERS: Final = {
     "reminder.answer-due": ACTION,
@@ -180,7 +188,7 @@ URGENT: Final = ("account.details-claimed",)
 """Events about which messages are sent at night, too, whoever has caused them: somebody may be trying to take over the
 recipient's account."""
 
-_TO_APPLICANTS: Final = OF_CASES | OF_APPOINTMENTS | REMINDERS
+_TO_APPLICANTS: Final = OF_CASES | OF_APPOINTMENTS | OF_REVOCATIONS | REMINDERS
 TOPIC_OF_EVENT: Final = (
     _TO_APPLICANTS | OF_ITEMS | OF_DRAFTS | OF_RATINGS | OF_MESSAGES | OF_ACCOUNTS | {WELCOME: ACTION} | TO_STAFF
 )
@@ -238,6 +246,8 @@ STILL_TRUE: Mapping[str, tuple[str, ...]] = {
     "case.not-accepted": ("not_accepted",),
     "case.lapsed": ("lapsed",),
     "case.reopened": _OPEN,
+    # a new approval replaces the earlier certificate again. `REOPENED_REVOKED` stays true: the old document is void
+    REOPENED_RESTORED: (*_OPEN, "refused", "withdrawn", "lapsed"),
     "work.delivery-undone": _DECIDED,
     "reminder.answer-due": ("correction_requested", "provisionally_accepted"),
     "reminder.result-waiting": _DECIDED,
@@ -258,16 +268,16 @@ ENDED_BY: Mapping[str, tuple[str, ...]] = {
         APPOINTMENT_MOVED: (APPOINTMENT_MADE, APPOINTMENT_OFF),
         APPOINTMENT_OFF: (APPOINTMENT_MADE, APPOINTMENT_MOVED),
         APPOINTMENT_NEAR: (APPOINTMENT_MADE, APPOINTMENT_MOVED, APPOINTMENT_OFF),
-        "case.approved": ("case.result-revoked",),
-        "case.refused": ("case.result-revoked",),
+        "case.approved": _REVOKED,
+        "case.refused": _REVOKED,
         "case.not-accepted": (),
         "case.lapsed": (),
         "case.reopened": (),
         "case.delivered": ("work.delivery-undone",),
-        "work.delivery-undone": ("case.delivered", "case.result-revoked"),
+        "work.delivery-undone": ("case.delivered", *_REVOKED),
         "reminder.answer-due": ("case.correction-requested",),
-        "reminder.result-waiting": ("case.result-revoked",),
-        "reminder.certificate-ending": ("case.result-revoked",),
+        "reminder.result-waiting": _REVOKED,
+        "reminder.certificate-ending": _REVOKED,
     }.items()
 }
 """Maps some events to the later events of the same case that replace their news. The state of the case does not show

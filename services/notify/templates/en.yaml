@@ -473,6 +473,33 @@ events:
 
       You do not need to do anything now. We will tell you as soon as there is a new decision.
 
+  case.reopened-revoked:
+    subject: "Your certificate or decision is no longer valid after a review: {{ item }}"
+    body: |
+      After a review, the department has withdrawn its approval of "{{ item }}" ({{ number }}), and has reopened your application.
+
+      The certificate or decision that you got before this review is no longer valid. Please do not use it any more. No earlier certificate takes its place.
+
+      Open your application to read the reason. We tell you about the new decision in a separate message.
+
+  case.reopened-restored:
+    subject: "Your new certificate is no longer valid, and your earlier one is valid again: {{ item }}"
+    body: |
+      After a review, the department has withdrawn its approval of "{{ item }}" ({{ number }}), and has reopened your application.
+
+      The certificate or decision that you got before this review is no longer valid. Please do not use it any more. Your earlier certificate is valid again. You find it, with its last day, among your certificates on our website.
+
+      Open your application to read the reason. We tell you about the new decision in a separate message.
+
+  case.result-revoked-restored:
+    subject: "Your new certificate is no longer valid, and your earlier one is valid again: {{ item }}"
+    body: |
+      The department has declared your certificate for "{{ item }}" ({{ number }}) no longer valid. Please do not use it any more.
+
+      Your earlier certificate is valid again. You find it, with its last day, among your certificates on our website.
+
+      Open your application to read the reason. If you do not agree, you can apply for administrative reconsideration within 60 days, or go to court within six months.
+
   reminder.answer-due:
     subject: "We still need something from you{% if by %} by {{ by }}{% endif %}: {{ item }}"
     body: |
