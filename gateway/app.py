@@ -31,6 +31,7 @@ from gateway.errors import (
     on_pressed_unseen,
     on_sign_in_needed,
 )
+from gateway.files import scratch
 from gateway.files.checking import Checker
 from gateway.files.looking import keep_looking
 from gateway.files.made import MadePictures
@@ -162,6 +163,7 @@ def _handle_errors(app: FastAPI) -> None:
 
 @asynccontextmanager
 async def _lifespan(app: FastAPI) -> AsyncIterator[None]:
+    scratch.remove_abandoned()
     app.state.rpc.start()
     working = [
         asyncio.create_task(app.state.files.checker.keep_working()),

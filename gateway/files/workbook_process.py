@@ -143,6 +143,7 @@ def _limit() -> None:
 
 def main() -> None:
     _limit()
+    # this is inside the folder of the gateway (`gateway.files.scratch`), and is removed here if the gateway has died
     with tempfile.TemporaryDirectory(prefix="workbook-") as folder:
         path = Path(folder, "made.xlsx")
         with path.open("w+b") as file:

@@ -15,6 +15,7 @@ from datetime import date, datetime, time
 from pathlib import Path
 from typing import Any, Final, NamedTuple, cast
 
+from gateway.files import scratch
 from gateway.files.workbook_cells import DAY, SHARE, TIME
 
 
@@ -76,19 +77,23 @@ async def long_workbook(headings: Sequence[str], parts: AsyncIterable[Sequence[R
 async def _made_of(lines: AsyncIterator[Line]) -> bytes:
     begun, is_short = await _begin(lines)
     async with _SHORT_PLACES if is_short else _PLACES:
-        command = (sys.executable, "-m", "gateway.files.workbook_process")
-        # the environment of the gateway is left out, since it has passwords
-        process = await asyncio.create_subprocess_exec(
-            *command, cwd=_ROOT, env={}, stdin=asyncio.subprocess.PIPE, stdout=asyncio.subprocess.PIPE
-        )
-        try:
-            made = await _exchange(process, begun, lines)
-        finally:
-            if process.returncode is None:
-                with suppress(ProcessLookupError):
-                    process.kill()
-                await process.wait()
-    return made
+        with scratch.folder() as folder:
+            return await _run_process(folder, begun, lines)
+
+
+async def _run_process(folder: str, begun: Sequence[Line], others: AsyncIterator[Line]) -> bytes:
+    command = (sys.executable, "-m", "gateway.files.workbook_process")
+    # the environment of the gateway is left out, since it has passwords
+    process = await asyncio.create_subprocess_exec(
+        *command, cwd=_ROOT, env={"TMPDIR": folder}, stdin=asyncio.subprocess.PIPE, stdout=asyncio.subprocess.PIPE
+    )
+    try:
+        return await _exchange(process, begun, others)
+    finally:
+        if process.returncode is None:
+            with suppress(ProcessLookupError):
+                process.kill()
+            await process.wait()
 
 
 async def _begin(lines: AsyncIterator[Line]) -> tuple[list[Line], bool]:

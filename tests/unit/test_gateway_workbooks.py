@@ -2,6 +2,8 @@
 
 import asyncio
 import io
+import shutil
+import tempfile
 from collections.abc import AsyncIterator
 from datetime import date, datetime
 from pathlib import Path
@@ -12,6 +14,7 @@ from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
 from contracts.errors import ServiceUnavailable
+from gateway.files import scratch
 from gateway.files.workbooks import Cell, Row, Share, Sheet, long_workbook, workbook
 from tests.workbooks import by_libreoffice, opened
 
@@ -131,3 +134,31 @@ def test_a_short_workbook_does_not_wait_for_long_ones() -> None:
         assert [opened(made).max_row for made in await asyncio.gather(*long_ones, third)] == [3_001] * 3
 
     asyncio.run(run())
+
+
+def test_a_cancelled_export_leaves_no_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+
+    async def run() -> None:
+        async def parts() -> AsyncIterator[list[Row]]:
+            # the pipe takes only so much, so the process has written rows long before the end
+            for _ in range(200):
+                yield [["张三"]] * 1_000
+                if any(file.is_file() and file.stat().st_size for file in tmp_path.rglob("*")):
+                    export.cancel()
+
+        export = asyncio.create_task(long_workbook(["name"], parts()))
+        await export
+
+    with pytest.raises(asyncio.CancelledError):
+        asyncio.run(run())
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_a_gateway_removes_what_a_killed_one_has_left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    with scratch.folder() as in_use:
+        Path(in_use, "rows").write_text("张三")
+        shutil.copytree(in_use, f"{in_use}-abandoned")
+        scratch.remove_abandoned()
+        assert list(tmp_path.glob("*/*")) == [Path(in_use, "rows")]
