@@ -14,7 +14,7 @@ import yaml
 _HEAD = "# What the acts of people cost, for `onehall size`. `make bench ARGS=size` writes such a file.\n"
 _SECTIONS = {
     "milliseconds": "processor time",
-    "stored": "bytes in the databases, with their indexes. Those of a sign-in are deleted later (docs/retention.md)",
+    "stored": "bytes in the databases, with their indexes. Most of those of a sign-in are deleted within a month",
     "logged": "bytes of log lines",
     "megabytes": "memory of one process after this work",
     "restored": "seconds to restore a platform with so many cases: its databases, its files, and the start",

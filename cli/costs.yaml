@@ -44,7 +44,7 @@ milliseconds:
     relay-rating: 0.5
     webhooks-cases: 0.2
 
-# bytes in the databases, with their indexes. Those of a sign-in are deleted later (docs/retention.md)
+# bytes in the databases, with their indexes. Most of those of a sign-in are deleted within a month
 stored:
   filing: 6430
   page: 0

@@ -45,6 +45,10 @@ larger ones."""
 PAGE_BYTES = 20_000
 """How much a page sends. Browsers keep styles and scripts."""
 
+SIGN_IN_LASTING, SESSION_DAYS = 0.4, 30
+"""This share of the bytes of a sign-in stays: its events and messages. The rest are its sessions, tokens and security
+notices, which are deleted within so many days. The share was measured by the sizes of the rows."""
+
 _ACTS = {"filing": "filings and steps of staff", "page": "pages", "sign-in": "sign-ins"}
 GB = 1_000_000_000
 
@@ -102,7 +106,9 @@ def compute(people: int, use: Use, costs: Mapping[str, Any]) -> Size:
         if not process.is_optional
     }
     done = {"filing": cases * (1 + use.steps), "page": cases * use.pages, "sign-in": cases * use.sign_ins}
-    stored, logged = (sum(done[act] * costs[what][act] for act in done) for what in ("stored", "logged"))
+    kept = done | {"sign-in": done["sign-in"] * (SIGN_IN_LASTING + (1 - SIGN_IN_LASTING) * SESSION_DAYS / 365)}
+    stored = sum(kept[act] * costs["stored"][act] for act in kept)
+    logged = sum(done[act] * costs["logged"][act] for act in done)
     files = cases * use.documents * use.megabytes * 1e6
     memory = {
         "processes": sum(costs["megabytes"][name] * count for name, count in replicas.items()) / 1000
@@ -215,11 +221,12 @@ def _in_words(people: int, found: Size, costs: Mapping[str, Any]) -> Iterator[st
     yield f"{people:,} people: in a second of the busiest hour {acts}.\n"
     ours = sum(cores for name, cores in found.cores.items() if name not in OTHERS) / BUSY
     rows = {
-        "all processes": (ours, found.memory["processes"], found.disk["logs"]),
+        "all processes": (ours, found.memory["processes"], None),
         "PostgreSQL": (found.cores["database"] / BUSY, found.memory["database"], found.disk["database"]),
         "RabbitMQ": (found.cores["broker"] / BUSY, found.memory["broker"], None),
         "ClamAV": (1, SCANNER, None),
         "files": (None, None, found.disk["files"]),
+        "logs": (None, None, found.disk["logs"]),
     }
     yield from machines.to_order(rows, has_one_gateway=found.cores["gateway"] <= BUSY)
     yield f"{'':<16}{'cores':>7}{'memory':>10}{'disk a year':>14}"

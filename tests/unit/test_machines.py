@@ -22,13 +22,19 @@ PARTS = {
 
 def test_one_machine_carries_everything() -> None:
     # 8 cores and one for the system, 44 GB and two; 300 GB of disk and 50, and a tenth that stays free
-    assert machines.alone(PARTS) == Machine(16, 64, 400)
+    assert machines.alone(PARTS) == Machine(12, 48, 400)
 
 
 def test_two_of_three_machines_carry_everything() -> None:
     """Each has all of the database, the broker and the virus scanner, and half of the rest."""
     # 3 + 2.5 + 1 cores, 38 + 3 + 2 GB, and 200 + 50 + 50 GB of disk with a tenth that stays free
-    assert machines.one_of_three(PARTS) == Machine(8, 64, 400)
+    assert machines.one_of_three(PARTS) == Machine(8, 48, 400)
+
+
+def test_documents_backups_and_logs_have_machines_of_their_own() -> None:
+    # each also has 50 GB for its system, and a tenth that stays free
+    disks = [machine.disk for machine in machines.beside(database=100, files=3_000, logs=400).values()]
+    assert disks == [3_400, 7_000, 300]
 
 
 def test_the_virus_scanner_fits_on_one_machine() -> None:
@@ -59,7 +65,10 @@ ROWS = re.findall(r"^\| ([\d,]{6,}) \|(.*memory.*)\|$", PAGES[0], re.MULTILINE)
 @pytest.mark.parametrize(("people", "row"), ROWS)
 def test_the_manual_says_what_the_command_says(people: str, row: str) -> None:
     told = CliRunner().invoke(sizing.size, ["--people", people.replace(",", "")]).output
-    ordered = re.findall(r"with (\d+ cores.*)$|hand in: ([\d,]+ GB)", told, re.MULTILINE)
+    disks = re.findall(r"another machine with 2 cores, 4 GB of memory and ([\d,]+ GB)", told)
+    assert len(disks) == 3
+    assert all(f"| {people} | {' | '.join(disks)} |" in page for page in PAGES)
+    ordered = re.findall(r"(?:one machine|each) with (\d+ cores.*)$|hand in: ([\d,]+ GB)", told, re.MULTILINE)
     assert len(ordered) >= 2
     assert [found for found in map("".join, ordered) if found not in row] == []
 

@@ -76,6 +76,12 @@ def test_a_restore_is_on_the_line_through_those_that_were_measured() -> None:
     assert found.restore["files"] == pytest.approx(3_000 / 3_600)
 
 
+def test_sessions_are_not_stored_for_a_year() -> None:
+    """Four million sign-ins write 4 GB. Their events and messages stay, and the sessions of the last 30 days."""
+    found = compute(1_000_000, Use(), COSTS | {"stored": {"filing": 0, "page": 0, "sign-in": 1_000}})
+    assert found.disk["database"] == pytest.approx(1.6 + 0.2, abs=0.01)
+
+
 def test_copying_a_backup_back_takes_its_time() -> None:
     """A million people hand in 3,000 GB a year, which take eight hours at 100 MB in a second."""
     copied, at_once = (compute(1_000_000, use, COSTS).restore for use in (Use(), Use(copied=math.inf)))
