@@ -57,6 +57,14 @@ def judge(given: Environment, process: str = "") -> dict[str, list[str]]:
     return {rule: names for rule, names in found.items() if names}
 
 
+def skipped(given: Environment) -> set[str]:
+    """Return the rules that `judge` leaves out, or applies only in part, on a platform with these settings."""
+    rules = set() if _is_public(given) else {"trial"}
+    if not _is_production(given):
+        rules |= {"broker-account", "wide"} if _is_public(given) else {"broker-account", "wide", "plain"}
+    return rules
+
+
 def is_elsewhere(host: str | None) -> bool:
     """Whether a server is on another machine. Names without a dot are those of containers on a closed network of this
     machine."""
@@ -121,7 +129,7 @@ def _bucket_in(options: str) -> str:
 
 def _trial(settings: Environment) -> Iterator[str]:
     """Find settings that are meant only for trials on one machine, but are used on a public or production platform."""
-    is_public = is_elsewhere(_split(settings.get("ONEHALL_BASE_URL", "")).hostname)
+    is_public = _is_public(settings)
     if is_public and not _is_production(settings):
         yield "ONEHALL_ENVIRONMENT"
     if is_public and settings["ONEHALL_BASE_URL"].startswith("http://"):
@@ -190,6 +198,10 @@ _RULES: dict[str, Callable[[Environment], Iterator[str]]] = {
     "left": _left,
 }
 RULES = (*_RULES, "broker-account")
+
+
+def _is_public(settings: Environment) -> bool:
+    return is_elsewhere(_split(settings.get("ONEHALL_BASE_URL", "")).hostname)
 
 
 def _is_production(settings: Environment) -> bool:

@@ -34,7 +34,10 @@ def name_of(part: str) -> str:
     """Return the name that operators read for something that the platform needs, such as "mail server"."""
     provider = part.removeprefix(outside.provider(""))
     key = f"part.{provider}"
-    return key if findings.has_words(key) else "part.other" if provider == part else "part.other-provider"
+    if findings.has_words(key):
+        return key
+    kind = f"part-kind.{part.partition(' ')[0]}"
+    return kind if findings.has_words(kind) else "part.other"
 
 
 def without_part(part: str) -> str:

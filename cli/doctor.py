@@ -7,16 +7,19 @@ import os
 import shutil
 import sys
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import UTC, date, datetime, timedelta
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import UTC, date, datetime
+from functools import partial
 from typing import Any, BinaryIO
 
 import click
 
-from chassis import clock, disk, outside, settings, statusz
+from chassis import disk, outside, settings, statusz
 from chassis.state_folder import state_folder
 from cli import (
     at_once,
+    causes,
+    clocks,
     consequences,
     databases,
     endings,
@@ -37,7 +40,9 @@ from cli.processes import Told, Unfound
 from cli.sights import Sight, standing_fault
 from contracts import release, topology
 
-CLOCKS_APART = timedelta(seconds=5)
+SHORT_SECONDS = 3.0
+"""How long the checks that read tables may take if a database is known to be locked or down."""
+
 LEAST_FREE_BYTES = 1_000_000_000
 UNNUMBERED = {"235fa0e": "0.3.0", "761f833": "0.4.0"}
 """The versions of the releases whose processes report only their commit."""
@@ -74,26 +79,32 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
 
 def _find() -> list[Finding]:
-    parts = {"processes": processes.ask_all, "databases": databases.look, "locks": locks.find, "ends": endings.find}
-    looks = at_once.look(parts | {"officers": officers.find, "logins": logins.read, "results": wrong_results.find})
-    told, from_here, held, ends = (looks[part] for part in parts)
-    # the disk and the processes come first, because they may be the cause of the other faults
-    found = [*_about_disk(told), *_about_alerts(), *_about_processes(told)]
+    first = at_once.look({"processes": processes.ask_all, "databases": databases.look, "locks": locks.find})
+    told = first["processes"]
+    from_here = first["databases"] if isinstance(first["databases"], dict) else {}
+    held = first["locks"] if isinstance(first["locks"], list) else []
+    # these checks read tables. They come second, or they would wait for a lock, and count among those who wait
+    seconds = SHORT_SECONDS if held or any(from_here.values()) else at_once.LIMIT_SECONDS
+    tables: dict[str, Callable[[], object]] = {"ends": partial(endings.find, seconds - 1), "logins": logins.read}
+    of_cases = {"officers": officers.find, "results": wrong_results.find}
+    looks = at_once.look(tables | of_cases, seconds)
+    # these come first, because they may be the cause of the other faults
+    found = [*_about_disk(told), *held, *_about_alerts(), *_about_processes(told)]
     seen = sights.reported(told) if isinstance(told, list) else {}
     if isinstance(known := looks["logins"], logins.Logins):
         seen = known.without_removed(seen)
-    found += databases.faults(from_here if isinstance(from_here, dict) else {}, seen)
-    found += held if isinstance(held, list) else []
+    found += databases.faults(from_here, seen)
     found += [_about_part(part, reports) for part, reports in sorted(seen.items())]
     if isinstance(told, list):
         found += [*_about_stand_ins(told), *_about_seals(told), *_about_calendar(told), *_about_proxies(told)]
         found += queues.faults(told)
-    found += ends if isinstance(ends, list) else [Finding(State.UNSEEN, "ends-unseen")]
-    # if this cannot be read, there is a finding about the database already
-    found += looks["officers"] if isinstance(looks["officers"], list) else []
-    found += looks["results"] if isinstance(looks["results"], list) else []
+    found += looks["ends"] if isinstance(looks["ends"], list) else [Finding(State.UNSEEN, "ends-unseen")]
+    stored = [each for name in of_cases if isinstance(each := looks[name], list)]
+    found += [finding for each in stored for finding in each]
+    found += [Finding(State.UNSEEN, "stored-unseen")] if len(stored) < len(of_cases) else []
     found += known.findings() if isinstance(known, logins.Logins) else []
-    return [*found, Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})]
+    version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
+    return [*causes.without_effects(found), version]
 
 
 def _verdict(lines: Sequence[Line], language: str) -> str:
@@ -128,7 +139,7 @@ def _about_processes(told: object) -> Iterator[Finding]:
     releases = {_release_of(each.said) for each in told if each.said}
     if len(releases) > 1:
         yield Finding(State.NOTE, "several-releases", {"number": len(releases), **_joined(releases, ", ")})
-    yield from _about_clocks(told)
+    yield from clocks.find(told)
 
 
 def _release_of(status: Mapping[str, Any]) -> tuple[str, str]:
@@ -202,27 +213,13 @@ def _about_proxies(told: Iterable[Told]) -> Iterator[Finding]:
         yield Finding(State.WRONG, "proxy-not-trusted", {"addresses": addresses}, since)
 
 
-def _about_clocks(told: Iterable[Told]) -> Iterator[Finding]:
-    now = datetime.now(UTC)
-    for each in told:
-        ahead = timedelta(seconds=(each.said or {}).get(statusz.CLOCK_AHEAD) or 0)
-        if abs(ahead) > CLOCKS_APART:
-            state = State.WRONG if abs(ahead) > clock.WRONG else State.NOTE
-            values = {"process": each.name, "seconds": round(ahead.total_seconds())}
-            yield Finding(state, "clock-not-databases", values, next="timedatectl")
-        there = moment(str(each.said["now"])) if each.said else None
-        if there and abs(there - now) > CLOCKS_APART:
-            values = {"process": each.name, "seconds": round((there - now).total_seconds())}
-            yield Finding(State.WRONG, "clock-differs", values, next="timedatectl")
-
-
 # Findings about things that processes need
 
 
 def _about_part(part: str, seen: Sequence[Sight]) -> Finding:
     fault = standing_fault(seen)
     provider = part.removeprefix(outside.provider(""))
-    values, name = {"part": part, "provider": provider}, consequences.name_of(part)
+    values, name = {"part": part, "provider": provider, "name": part.partition(" ")[2]}, consequences.name_of(part)
     if fault is None:
         last = max((each.at for each in seen), default=None)
         if last is None:

@@ -35,10 +35,10 @@ _AGREEMENTS = text(
 )
 
 
-def find() -> list[Finding]:
+def find(seconds: float = at_once.LIMIT_SECONDS - 1) -> list[Finding]:
     looks = {"clients": _in_identity, "agreements": _in_cases, "certificates": _of_servers}
     endings = []
-    for what, found in at_once.look(looks, at_once.LIMIT_SECONDS - 1).items():
+    for what, found in at_once.look(looks, seconds).items():
         if isinstance(found, Exception):
             endings.append(Finding(State.UNSEEN, f"{what}-unseen"))
         else:

@@ -22,6 +22,8 @@ from contracts import topology
 
 _THIS = "onehall"
 _SECONDS = 4.0
+_NOTHING_FOUND = {"repeated": "weak.none-within", "plain": "weak.none-between"}
+"""The texts for rules that never see everything."""
 
 _RIGHTS = text(
     """
@@ -72,12 +74,15 @@ def _about_settings(told: Iterable[Told]) -> Iterator[Finding]:
         for rule, found in broken.items():
             names[rule] |= set(found)
             where[rule].add(process)
+    skipped = hardening.skipped(os.environ)
     for rule in hardening.RULES:
-        if not names[rule]:
-            yield Finding(State.WELL, f"weak-{rule}", says=("weak.none-within" if rule == "repeated" else "weak.none",))
-            continue
-        values = {"settings": ", ".join(sorted(names[rule])), "processes": ", ".join(sorted(where[rule]))}
-        yield Finding(State.NOTE if rule == "left" else State.WRONG, f"weak-{rule}", values, hurt=f"weak.{rule}")
+        if names[rule]:
+            values = {"settings": ", ".join(sorted(names[rule])), "processes": ", ".join(sorted(where[rule]))}
+            yield Finding(State.NOTE if rule == "left" else State.WRONG, f"weak-{rule}", values, hurt=f"weak.{rule}")
+        elif rule in skipped:
+            yield Finding(State.NOTE, f"weak-{rule}", {"is_checked": False}, says=(f"weak-skipped.{rule}",))
+        else:
+            yield Finding(State.WELL, f"weak-{rule}", says=(_NOTHING_FOUND.get(rule, "weak.none"),))
 
 
 def _about_broker(told: Iterable[Told]) -> Iterator[Finding]:
@@ -100,6 +105,10 @@ def _about_roles() -> Iterator[Finding]:
     urls = {name: os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL") for name in topology.SERVICES}
     databases = {name: unquote(urlsplit(url).path.removeprefix("/")) for name, url in urls.items() if url}
     looks = {name: partial(_rights, name, sorted({*databases.values()} - {own})) for name, own in databases.items()}
+    for service in (name for name, url in urls.items() if not url):
+        yield Finding(
+            State.NOTE, "role-skipped", {"service": service, "setting": f"ONEHALL_{service.upper()}_DATABASE_URL"}
+        )
     for service, found in at_once.look(looks).items():
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "role-unseen", {"service": service}, next="onehall doctor")
@@ -124,6 +133,7 @@ def _rights(service: str, others: list[str]) -> tuple[bool, list[str], list[str]
 def _about_ports() -> Iterator[Finding]:
     """Yield a finding about the public address: it must not lead to the pages that processes have for operators."""
     if os.environ.get("ONEHALL_ENVIRONMENT") != "production":
+        yield Finding(State.NOTE, "ports-skipped")
         return
     base = os.environ.get("ONEHALL_BASE_URL", "")
     try:

@@ -86,5 +86,7 @@ def _about(service: str, holder: Any) -> Finding:
     says = ["database-locked.waiting" if holder.waiting else "database-locked.nobody-waits", "database-locked.holder"]
     says += ["database-locked.address"] if holder.address else []
     says += ["database-locked.tables"] if holder.tables else []
-    step = next_steps.execute(service, f"SELECT pg_terminate_backend({holder.pid})")
+    # PostgreSQL lets a role end only its own sessions. Its background workers have no role
+    says += ["database-locked.who-may"] if holder.role else []
+    step = next_steps.execute(service, f"SELECT pg_terminate_backend({holder.pid})", holder.role or "postgres")
     return Finding(State.WRONG, "database-locked", values, holder.since, step, says=tuple(says))

@@ -8,6 +8,7 @@ import shlex
 import shutil
 import sys
 from pathlib import Path
+from urllib.parse import unquote, urlsplit
 
 from chassis.state_folder import state_folder
 
@@ -73,16 +74,21 @@ def look_at_server(name: str) -> str:
     return log_of("stand-ins" if _is_local() and name == "virus scanner" else name)
 
 
-def execute(service: str, statement: str) -> str:
-    """Return the command that executes an SQL statement in the database of a service."""
-    setting = f"ONEHALL_{service.upper()}_DATABASE_URL"
-    if _is_local():
-        address = f"$(sed -n s/^{setting}=//p {state_folder() / 'environment'})"
-    elif _is_kubernetes():
-        address = f"${setting}"
-    else:
+def execute(service: str, statement: str, role: str) -> str:
+    """Return the command that executes an SQL statement in the database of a service, with the rights of this role."""
+    if not _is_local() and not _is_kubernetes():
         return f'docker compose exec postgres psql -U postgres {service} -c "{statement}"'
-    return f'psql "{address}" -c "{statement}"'
+    setting = f"ONEHALL_{service.upper()}_DATABASE_URL"
+    url = urlsplit(os.environ[setting])
+    if unquote(url.username or "") != role:
+        # psql asks for the password
+        options = {"-h": url.hostname, "-p": url.port, "-U": role, "-d": unquote(url.path[1:])}
+        connection = shlex.join(part for flag, value in options.items() if value for part in (flag, str(value)))
+    elif _is_local():
+        connection = f'"$(sed -n s/^{setting}=//p {state_folder() / "environment"})"'
+    else:
+        connection = f'"${setting}"'
+    return f'psql {connection} -c "{statement}"'
 
 
 def _is_local() -> bool:

@@ -7,6 +7,7 @@ import os
 import socket
 from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
@@ -39,6 +40,8 @@ class Told:
 
     name: str
     said: Mapping[str, Any] | None
+    requested: tuple[datetime, datetime] | None = None
+    """When the request was sent and when the response came, by the clock of this command."""
 
     @property
     def process(self) -> str:
@@ -66,16 +69,16 @@ def ask_local(ports: Mapping[str, int]) -> list[Told]:
 
 
 def _ask_at(places: Mapping[str, str]) -> list[Told]:
-    answers = at_once.look({name: partial(_ask, address) for name, address in places.items()}, _SECONDS + 1)
-    return [Told(name, None if isinstance(answer, Exception) else answer) for name, answer in answers.items()]
+    answers = at_once.look({name: partial(_ask, name, address) for name, address in places.items()}, _SECONDS + 1)
+    return [Told(name, None) if isinstance(answer, Exception) else answer for name, answer in answers.items()]
 
 
-def _ask(address: str) -> dict[str, Any] | None:
+def _ask(name: str, address: str) -> Told:
     if address == _NOWHERE:
-        return None
-    url = f"http://{address}{statusz.PATH}"
+        return Told(name, None)
+    url, sent = f"http://{address}{statusz.PATH}", datetime.now(UTC)
     answer = httpx2.get(url, timeout=_SECONDS, trust_env=False, verify=authorities_for(url)).raise_for_status()
-    return dict(answer.json())
+    return Told(name, dict(answer.json()), (sent, datetime.now(UTC)))
 
 
 def _local_ports() -> dict[str, int]:

@@ -101,6 +101,7 @@ def test_an_alarm_of_the_broker_before_anybody_needs_it(platform: Platform, peop
     require_well(platform)
     with memory_alarm(platform):
         found = require_told(platform, "broker's memory and disk")["broker's memory and disk"]
+        assert list(wrong(platform)) == ["broker's memory and disk"]
         assert found["says"].startswith("memory-alarm")
         assert found["values"]["fault"] == "memory-alarm"
     require_well(platform)
@@ -132,6 +133,7 @@ def test_a_lock_that_somebody_forgot(platform: Platform, people: People, stateme
             cursor.execute(statement, [number] if "%s" in statement else None)
         acting = pool.submit(people.act, "citizen", number, "withdraw")
         found = require_told(platform, "lock in database cases")["lock in database cases"]
+        assert list(wrong(platform)) == ["lock in database cases"]
         assert found["values"]["pid"] == forgotten.info.backend_pid
         assert found["since"]
         assert "psql" in found["says"]

@@ -7,18 +7,22 @@ import queue
 import shutil
 import socket
 import threading
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
 
+import httpx2
 import pytest
 from psycopg2 import OperationalError
 
-from chassis import statusz
+from chassis import outside, statusz
 from chassis.postgres import fault_of
 from chassis.relay.depths import Depths
 from chassis.relay.handled import Waiting
-from cli import at_once, databases, next_steps, queues
+from cli import at_once, causes, clocks, databases, doctor, next_steps, processes, queues
 from cli.answers import Line, State, answer
 from cli.doctor import _about_alerts, _about_calendar, _about_disk, _about_processes, _about_proxies, _about_stand_ins
+from cli.findings import Finding
 from cli.processes import Told
 from cli.sights import Sight, standing_fault
 from contracts import topology
@@ -294,3 +298,88 @@ def test_the_fullest_disk_of_a_city_s_platform_is_named(monkeypatch, free_gb, st
     (found,) = _about_disk([on_disk("gateway", 300), on_disk("cases", free_gb), earlier_release, gone])
     assert (found.state, found.in_words().says) == (state, says)
     assert not list(_about_disk([earlier_release, gone]))
+
+
+def test_a_clock_is_compared_with_the_time_of_its_response(monkeypatch):
+    then = NOW - timedelta(minutes=1)
+    monkeypatch.setattr(processes, "datetime", SimpleNamespace(now=lambda _: then))
+    response = httpx2.Response(200, json={"now": then.isoformat()}, request=httpx2.Request("GET", "http://127.0.0.1"))
+    monkeypatch.setattr(httpx2, "get", lambda *_, **__: response)
+    (told,) = processes.ask_local({"cases": 1})
+    assert told.said
+    assert list(clocks.find([told])) == [], "other checks have taken a minute since"
+
+
+@pytest.mark.parametrize(
+    ("here", "database", "code"),
+    [
+        (90, 0, "clock-differs"),
+        (0, 900, "clock-not-databases"),
+        (90, 90, "clock-differs"),
+        (900, 900, "clock-not-databases"),
+    ],
+)
+def test_one_wrong_clock_is_one_finding(here, database, code):
+    there = (datetime.now(UTC) + timedelta(seconds=here)).isoformat()
+    told = [saying(name, now=there, clock_ahead=database) for name in ("cases", "notify", "rating")]
+    told = [
+        replace(each, requested=(at := datetime.fromisoformat(there) - timedelta(seconds=here), at)) for each in told
+    ]
+    (found,) = clocks.find(told)
+    assert (found.state, found.code, found.values["seconds"]) == (State.WRONG, code, max(here, database))
+    assert "cases, notify, rating" in found.in_words("zh-Hans").says
+
+
+def faults_with(monkeypatch, parts):
+    """Return what `doctor` finds wrong on a platform whose processes all report these faults."""
+    seen = {part: {"fault": fault, "since": NOW.isoformat(), "at": NOW.isoformat()} for part, fault in parts.items()}
+    monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
+    monkeypatch.setattr(processes, "ask_all", lambda: [saying(each.name, parts=seen) for each in topology.processes()])
+    for check in ("databases.look", "locks.find", "endings.find", "officers.find", "logins.read"):
+        monkeypatch.setattr(f"cli.{check}", lambda *_: [])
+    return [found for found in doctor._find() if found.state == State.WRONG]
+
+
+@pytest.mark.parametrize(
+    ("parts", "cause"),
+    [
+        ({"broker": outside.BLOCKED, "broker-resources": "memory-alarm"}, "memory-alarm"),
+        ({"broker": outside.BLOCKED}, outside.BLOCKED),
+        (
+            {"broker": "connection-lost", "broker-management": "ConnectError", "broker-resources": "disk-alarm"},
+            "connection-lost",
+        ),
+    ],
+)
+def test_one_fault_of_the_broker_is_one_finding(monkeypatch, parts, cause):
+    assert [found.values["fault"] for found in faults_with(monkeypatch, parts)] == [cause]
+
+
+def test_what_waits_for_a_lock_or_a_process_is_no_finding_of_its_own():
+    def late(reader, dead=0):
+        return Finding(State.WRONG, "queue-late", {"reader": reader, "dead": dead})
+
+    kept = [
+        Finding(State.WRONG, "database-locked", {"service": "cases"}),
+        Finding(State.WRONG, "process-down", {"process": "notify"}),
+        databases._failing("cases", "disk-full"),
+        late("rating"),
+        late("notify", dead=1),
+    ]
+    effects = [
+        late("cases"),
+        late("notify"),
+        databases._failing("cases", "away"),
+        Finding(State.UNSEEN, "stored-unseen"),
+    ]
+    assert causes.without_effects([*effects, *kept]) == kept
+
+
+@pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant"])
+def test_every_part_has_a_chinese_name(language):
+    fixed = [
+        value for name, value in vars(outside).items() if name.isupper() and isinstance(value, str) and name[0] != "_"
+    ]
+    named = [kind("x") for kind in (outside.provider, outside.register, outside.upstream, outside.office)]
+    parts = {*fixed, *named} - {outside.DATABASE, outside.BLOCKED}
+    assert [part for part in parts if doctor._about_part(part, []).in_words(language).what.isascii()] == []

@@ -18,6 +18,7 @@ from contracts import topology
 
 FOUND_BY = (
     "doctor",
+    "clocks",
     "databases",
     "locks",
     "logins",

@@ -97,3 +97,22 @@ def test_what_has_no_policies_is_not_called_well(text: bytes) -> None:
     with pytest.raises(click.ClickException) as refused:
         policies.judge(text)
     assert "secret" not in refused.value.message
+
+
+@pytest.mark.parametrize(
+    ("environment", "address", "skipped"),
+    [
+        ("local", "http://127.0.0.1:8000", {"weak-trial", "weak-plain", "weak-wide", "weak-broker-account"}),
+        ("production", "http://127.0.0.1:8000", {"weak-trial"}),
+        ("production", "https://hall.example", set()),
+    ],
+)
+def test_what_was_not_checked_is_not_ok(
+    monkeypatch: pytest.MonkeyPatch, environment: str, address: str, skipped: set[str]
+) -> None:
+    monkeypatch.setattr("os.environ", {"ONEHALL_ENVIRONMENT": environment, "ONEHALL_BASE_URL": address})
+    found = [each for each in hardening._about_settings([]) if each.state != State.WELL]
+    assert {each.code for each in found} == skipped
+    found += [*hardening._about_roles(), *(hardening._about_ports() if environment == "local" else ())]
+    assert len(found) == len(skipped) + 4 + (environment == "local")
+    assert [each.code for each in found if not each.in_words("zh-Hans").says.startswith("未检查")] == []
