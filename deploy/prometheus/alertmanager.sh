@@ -5,6 +5,7 @@
 #   ONEHALL_ALERTS_TO   mail addresses, with a comma between them
 #   ONEHALL_ALERTS_URL  an address that takes alerts as JSON (Alertmanager's webhook)
 #   ONEHALL_ALERTS_HEARTBEAT_URL  an address that is asked every few minutes, and raises the alarm when this stops
+# Both addresses are reached through the proxy of HTTP_PROXY, HTTPS_PROXY or ALL_PROXY, unless NO_PROXY names them.
 set -eu
 umask 077
 program=$1 folder=$2
@@ -28,6 +29,14 @@ encryption() {
 	fi
 }
 
+# Alertmanager's own `proxy_from_environment` knows neither ALL_PROXY nor names that are always near, and needs 0.26
+proxy() {
+	chosen=$(awk -f "$here/proxy.awk" "$1")
+	[ -n "$chosen" ] || return 0
+	echo '        http_config:'
+	line '          proxy_url: ' "$chosen"
+}
+
 heartbeat=$folder/heartbeat.yml
 : >"$heartbeat"
 if [ -n "${ONEHALL_ALERTS_HEARTBEAT_URL:-}" ]; then
@@ -35,6 +44,7 @@ if [ -n "${ONEHALL_ALERTS_HEARTBEAT_URL:-}" ]; then
 		echo '    webhook_configs:'
 		line '      - url: ' "$ONEHALL_ALERTS_HEARTBEAT_URL"
 		echo '        send_resolved: false'
+		proxy "$ONEHALL_ALERTS_HEARTBEAT_URL"
 	} >"$heartbeat"
 fi
 sed "/- name: heartbeat/r $heartbeat" "$here/alertmanager.yml" >"$file"
@@ -57,6 +67,7 @@ if [ -n "${ONEHALL_ALERTS_URL:-}" ]; then
 	{
 		echo '    webhook_configs:'
 		line '      - url: ' "$ONEHALL_ALERTS_URL"
+		proxy "$ONEHALL_ALERTS_URL"
 	} >>"$file"
 fi
 [ -n "${ONEHALL_ALERTS_TO:-}${ONEHALL_ALERTS_URL:-}" ] ||

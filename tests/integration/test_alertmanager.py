@@ -70,7 +70,7 @@ def watching(post: Post, mail: Controller, monkeypatch: pytest.MonkeyPatch, **se
     class Taking(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
             said = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            (post.heard if self.path == "/heart" else post.told).append(said)
+            (post.heard if self.path.endswith("/heart") else post.told).append(said)
             self.send_response(200)
             self.end_headers()
 
@@ -98,7 +98,7 @@ def watching(post: Post, mail: Controller, monkeypatch: pytest.MonkeyPatch, **se
         **settings,
     }
     for name, value in settings.items():
-        monkeypatch.setenv(name, value)
+        monkeypatch.setenv(name, value.replace("RECEIVER", f"127.0.0.1:{taking.server_port}"))
     command = ["sh", own / "alertmanager.sh", PROGRAM, folder]
     command += [f"--web.listen-address=127.0.0.1:{port}", "--cluster.listen-address="]
     address = f"http://127.0.0.1:{port}"
@@ -154,11 +154,21 @@ def test_somebody_reads_one_mail_that_names_the_process_and_what_to_do(alertmana
 
 
 @pytest.mark.slow
-def test_only_whoever_watches_the_alerting_hears_that_it_works(alertmanager: str, post: Post) -> None:
-    fire(alertmanager, "AlertingWorks")
-    wait_until("it is heard", lambda: post.heard)
-    fire(alertmanager, "ProcessMissing", process="relay-cases")
-    wait_until("a mail has come", lambda: post.mails)
+def test_only_whoever_watches_the_alerting_hears_that_it_works_also_through_a_proxy(
+    post: Post, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    mail = Controller(post, hostname="127.0.0.1", port=free_port())
+    # these hosts do not exist, and the receiver acts as the proxy
+    urls = {
+        "ONEHALL_ALERTS_URL": "http://alerts.invalid/",
+        "ONEHALL_ALERTS_HEARTBEAT_URL": "http://watch.invalid/heart",
+    }
+    proxy = {"http_proxy": "", "HTTP_PROXY": "http://RECEIVER", "no_proxy": "127.0.0.1"}
+    with watching(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false", **urls, **proxy) as alertmanager:
+        fire(alertmanager, "AlertingWorks")
+        wait_until("it is heard", lambda: post.heard)
+        fire(alertmanager, "ProcessMissing", process="relay-cases")
+        wait_until("a mail and a webhook have come", lambda: post.mails and post.told)
     assert [mail["Subject"] for mail in post.mails] == ["ProcessMissing of relay-cases"]
     assert {each["commonLabels"]["alertname"] for each in post.told} <= {"ProcessMissing"}
 
