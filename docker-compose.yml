@@ -110,7 +110,10 @@ x-relay: &relay
 
 services:
   rabbitmq:
-    image: rabbitmq:4.1-management
+    # .env.example names the current series. A .env without it is of an earlier release, whose volume only 4.1 and 4.2 open
+    image: ${ONEHALL_RABBITMQ_IMAGE:-rabbitmq:4.1-management}
+    entrypoint: [sh, /onehall/rabbitmq.sh, docker-entrypoint.sh]
+    command: [rabbitmq-server]
     # the node's name, and with it its data, follows the host name
     hostname: rabbitmq
     environment:
@@ -119,6 +122,7 @@ services:
       RABBITMQ_DEFAULT_PASS: ${RABBITMQ_PASSWORD:?set it in .env}
     volumes:
       - broker:/var/lib/rabbitmq
+      - ./deploy/compose/rabbitmq.sh:/onehall/rabbitmq.sh:ro
       - ./deploy/compose/rabbitmq/onehall.conf:/etc/rabbitmq/conf.d/50-onehall.conf:ro
       - ./deploy/compose/rabbitmq/advanced.config:/etc/rabbitmq/advanced.config:ro
       - ./deploy/compose/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
@@ -133,6 +137,7 @@ services:
       start_period: 60s
     restart: unless-stopped
     stop_grace_period: 60s
+    # its memory alarm and its write-ahead log follow from this limit
     mem_limit: ${ONEHALL_RABBITMQ_MEMORY:-1g}
     ulimits:
       nofile: 65536
@@ -577,6 +582,7 @@ services:
     # there is only one Alertmanager, so it needs no port for others
     command: ["--cluster.listen-address="]
     environment:
+      <<: *way-out
       ONEHALL_ALERTS_TO: ${ONEHALL_ALERTS_TO:-}
       ONEHALL_ALERTS_URL: ${ONEHALL_ALERTS_URL:-}
       ONEHALL_ALERTS_HEARTBEAT_URL: ${ONEHALL_ALERTS_HEARTBEAT_URL:-}
@@ -587,7 +593,6 @@ services:
       ONEHALL_SMTP_USER: ${ONEHALL_SMTP_USER:-}
       ONEHALL_SMTP_PASSWORD: ${ONEHALL_SMTP_PASSWORD:-}
       ONEHALL_MAIL_FROM: ${ONEHALL_MAIL_FROM:?set it in .env}
-      SSL_CERT_FILE: ${ONEHALL_CA_FILE:-}
     volumes:
       - ./deploy/compose/own:/etc/onehall:ro
       - ./deploy/prometheus:/etc/prometheus:ro

@@ -2,6 +2,8 @@
 
 A tag can be given to another image at any time, a digest cannot. The tags stay, and say which version to look for when
 this runs again. Docker asks the registries, with its own mirrors and passwords.
+
+The broker's image in `.env.example` is not pinned: operators copy it once, and would never get a patch.
 """
 
 from __future__ import annotations
@@ -16,7 +18,8 @@ from pathlib import Path
 FILES = ("docker-compose.yml", "Dockerfile")
 
 _IMAGE = re.compile(
-    r"^(?P<before> +image: |ARG BASE=)(?P<tag>(?!onehall:)[\w./-]+:[\w.-]+)(?P<digest>@sha256:[0-9a-f]{64})?$",
+    r"^(?P<before> +image: (?:\$\{\w+:-)?|ARG BASE=)(?P<tag>(?!onehall:)[\w./-]+:[\w.-]+)"
+    r"(?P<digest>@sha256:[0-9a-f]{64})?(?=\}?$)",
     re.MULTILINE,
 )
 _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")

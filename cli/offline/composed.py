@@ -24,7 +24,10 @@ SCANNER = "clamav/clamav"
 OTHER_SCANNER = "clamav/clamav-debian"
 """ClamAV's makers build `SCANNER` for amd64 only. This image of theirs has the same versions and settings."""
 
-_IMAGE = re.compile(r"^( +image: )([\w./-]+:[\w.-]+)(@sha256:[0-9a-f]{64})?$", re.MULTILINE)
+BROKERS = ("rabbitmq:4.2-management", "rabbitmq:4.3-management")
+"""What `ONEHALL_RABBITMQ_IMAGE` may name besides its default: the step for existing data, and the newest series."""
+
+_IMAGE = re.compile(r"^( +image: (?:\$\{\w+:-)?)([\w./-]+:[\w.-]+)(@sha256:[0-9a-f]{64})?(?=\}?$)", re.MULTILINE)
 
 
 def fetch(making: Making) -> str:
@@ -34,7 +37,7 @@ def fetch(making: Making) -> str:
     described = _described(making)
     platform = ("--platform", f"linux/{making.architecture}")
     known = () if commit() == UNKNOWN else ("--build-arg", f"COMMIT={commit()}")
-    images = {found[2]: found[3] or "" for found in _IMAGE.finditer(described)}
+    images = {found[2]: found[3] or "" for found in _IMAGE.finditer(described)} | dict.fromkeys(BROKERS, "")
     with _kept((OURS, *images)):
         run("docker", "build", *platform, *known, "--tag", OURS, making.checkout)
         for tag, digest in images.items():

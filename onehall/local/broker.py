@@ -36,6 +36,9 @@ ERLANG = [
     # let threads without work sleep at once. By default they keep looking for work, which takes processor time from the
     # other processes
     "+sbwt none +sbwtdcpu none +sbwtdio none",
+    # the write-ahead log of quorum queues is also kept in memory, and its default of 512 MiB is too much for a small
+    # machine. The second name is that of 4.3, which earlier versions would refuse in `rabbitmq.conf`
+    "-ra wal_max_size_bytes 67108864 -rabbit quorum_wal_max_size_bytes 67108864",
 ]
 """The options with which Erlang runs the broker."""
 

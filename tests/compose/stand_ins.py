@@ -35,14 +35,24 @@ def container_of(service: Service, volumes: Path) -> Container:
         is_read_only = bool(service.described.get("read_only"))
         command = [*entrypoint, *service.arguments]
         return Container(service.name, command, service.environment, mounts, is_read_only=is_read_only)
+    if image == "rabbitmq":
+        # in the image, the start script may write here
+        mounts.insert(0, _mount("broker-settings:/etc/rabbitmq/conf.d", service, volumes))
     command, more = _OF_OTHERS[image](service)
     return Container(service.name, command, service.environment | more, mounts, OTHERS, is_read_only=False)
 
 
-def _rabbitmq(_service: Service) -> tuple[list[str], dict[str, str]]:
+def _rabbitmq(service: Service) -> tuple[list[str], dict[str, str]]:
     (programs,) = Path(broker.find_program("rabbitmq-server")).parents[1].glob("lib/rabbitmq_server-*/sbin")
-    logs = {"RABBITMQ_LOGS": "-", "RABBITMQ_LOG_BASE": "/tmp"}  # noqa: S108 the container's own
-    return ["rabbitmq-server"], logs | {"HOME": "/var/lib/rabbitmq", "PATH": f"{programs}:{PATH}"}
+    own = {
+        "RABBITMQ_VERSION": programs.parent.name.partition("-")[2],
+        "RABBITMQ_LOGS": "-",
+        "RABBITMQ_LOG_BASE": "/tmp",  # noqa: S108 the container's own
+        "HOME": "/var/lib/rabbitmq",
+        "PATH": f"{programs}:{PATH}",
+    }
+    # the image's entrypoint only changes the user
+    return [*service.described["entrypoint"][:-1], "env", *service.arguments], own
 
 
 def _postgres(service: Service) -> tuple[list[str], dict[str, str]]:

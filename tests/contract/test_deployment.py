@@ -294,7 +294,9 @@ Addresses that other people have set are called without a proxy."""
 def test_compose_hands_the_proxy_on_to_those_that_use_it() -> None:
     names = {"HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY"}
     given = {name: names & set(service.get("environment", ())) for name, service in composed()["services"].items()}
-    assert {name: found for name, found in given.items() if found} == dict.fromkeys((*BY_PROXY, "onehall"), names)
+    assert {name: found for name, found in given.items() if found} == dict.fromkeys(
+        (*BY_PROXY, "onehall", "alertmanager"), names
+    )
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)

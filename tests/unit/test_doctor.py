@@ -335,7 +335,7 @@ def faults_with(monkeypatch, parts):
     seen = {part: {"fault": fault, "since": NOW.isoformat(), "at": NOW.isoformat()} for part, fault in parts.items()}
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
     monkeypatch.setattr(processes, "ask_all", lambda: [saying(each.name, parts=seen) for each in topology.processes()])
-    for check in ("databases.look", "locks.find", "endings.find", "officers.find", "logins.read"):
+    for check in ("databases.look", "locks.find", "endings.find", "officers.find", "wrong_results.find", "logins.read"):
         monkeypatch.setattr(f"cli.{check}", lambda *_: [])
     return [found for found in doctor._find() if found.state == State.WRONG]
 

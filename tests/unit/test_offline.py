@@ -77,6 +77,7 @@ def test_the_other_machine_gets_the_same_services_and_secrets_of_its_own(machine
         more = {"pull_policy": "never"} if service.image == composed.OURS else {}
         described = {key: value for key, value in here[name].described.items() if key != "build"}
         assert service.described == described | more
+    assert [series for series in ("4.1", "4.2", "4.3") if f"rabbitmq-{series}-management.tar" not in calls] == []
     assert "/new:ro --entrypoint sh clamav" in calls, "the signatures are copied"
 
     (target / "deploy/compose/own/places.yaml").write_text("ours")

@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
@@ -32,10 +33,10 @@ def docker(script: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_every_image_of_others_is_pinned_and_keeps_its_tag(checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     docker(f"""echo '{{"digest": "{DIGEST}"}}'""", checkout, monkeypatch)
-    before = yaml.safe_load((checkout / "docker-compose.yml").read_text())["services"]
+    before = _services(checkout)
     pinned = pinning.pin(checkout)
     assert "postgres:17-bookworm" in pinned
-    after = yaml.safe_load((checkout / "docker-compose.yml").read_text())["services"]
+    after = _services(checkout)
     for name, service in after.items():
         is_ours = service["image"].startswith("onehall:")
         former = before[name]["image"].partition("@")[0]
@@ -63,6 +64,14 @@ def test_nothing_is_changed_if_a_registry_does_not_answer(
         pinning.pin(checkout)
     for name in pinning.FILES:
         assert (checkout / name).read_text() == (ROOT / name).read_text()
+
+
+def _services(checkout: Path) -> dict[str, Any]:
+    """Return the services, with the default in place of an image that a setting may replace."""
+    text = re.sub(
+        r"image: \$\{\w+:-(.+)\}$", r"image: \1", (checkout / "docker-compose.yml").read_text(), flags=re.MULTILINE
+    )
+    return dict(yaml.safe_load(text)["services"])
 
 
 def _variables() -> dict[str, str]:
