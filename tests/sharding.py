@@ -7,15 +7,18 @@ files share no server: they go to whichever worker is free, which evens out the 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 from xdist.scheduler import LoadScopeScheduling
 
-SECONDS_PER_TEST = {"integration": 0.11, "chaos": 12.0, "e2e": 1.7}
+SECONDS_PER_TEST = {"integration": 0.2, "chaos": 20.0, "e2e": 1.9}
 """The folders whose tests share servers, in the order in which they are divided, and what an average test takes there.
 Only the ratios matter. `.ci/run` prints the times."""
+
+MOST_OF_A_FOLDER = 0.85
 
 CHAOS = "tests/chaos"
 """This folder stays in one piece, because its tests count over the whole folder what was lost."""
@@ -29,19 +32,24 @@ def number_of(worker: str) -> int:
 def divide(counts: Mapping[str, int], workers: int) -> list[list[str]]:
     """Return the files with shared servers that each worker runs, in order. `counts` has the number of tests by file.
 
-    Each worker gets consecutive files of about the same cost, so that few workers start the servers of a folder.
+    Each worker gets consecutive files of about the same cost. A worker that gets most of a folder gets all of it,
+    because starting the folder's servers a second time costs more than a few files take.
     """
-    costs = {
-        file: counts[file] * seconds
+    folders = [
+        {file: counts[file] * seconds for file in sorted(counts) if Path(file).parts[1:2] == (folder,)}
         for folder, seconds in SECONDS_PER_TEST.items()
-        for file in sorted(counts)
-        if Path(file).parts[1:2] == (folder,)
-    }
-    share, before = sum(costs.values()) / workers, 0.0
+    ]
+    share, before = sum(sum(costs.values()) for costs in folders) / workers, 0.0
     shards: list[list[str]] = [[] for _ in range(workers)]
-    for file, cost in costs.items():
-        shards[int((before + cost / 2) / share)].append(file)
-        before += cost
+    for costs in filter(None, folders):
+        parts: defaultdict[int, dict[str, float]] = defaultdict(dict)
+        for file, cost in costs.items():
+            parts[int((before + cost / 2) / share)][file] = cost
+            before += cost
+        largest, main_worker = max((sum(part.values()), worker) for worker, part in parts.items())
+        is_whole = largest >= MOST_OF_A_FOLDER * sum(costs.values())
+        for worker, part in parts.items():
+            shards[main_worker if is_whole else worker].extend(part)
     return shards
 
 

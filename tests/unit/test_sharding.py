@@ -7,8 +7,8 @@ COUNTS = {
     "tests/e2e/test_a.py": 10,
     "tests/e2e/test_c.py": 10,
     "tests/unit/test_a.py": 500,
-    "tests/integration/test_b.py": 50,
-    "tests/integration/test_a.py": 100,
+    "tests/integration/test_b.py": 30,
+    "tests/integration/test_a.py": 60,
 }
 
 
@@ -17,6 +17,12 @@ def test_workers_get_consecutive_files_of_about_the_same_cost():
         ["tests/integration/test_a.py", "tests/integration/test_b.py", "tests/e2e/test_a.py"],
         ["tests/e2e/test_b.py", "tests/e2e/test_c.py"],
     ]
+
+
+def test_no_worker_starts_a_platform_for_a_few_files():
+    browser_files = [f"tests/e2e/test_{number:02}.py" for number in range(20)]
+    counts = {"tests/integration/test_a.py": 1_600, **dict.fromkeys(browser_files, 10)}
+    assert divide(counts, 2) == [["tests/integration/test_a.py"], browser_files]
 
 
 def test_the_division_does_not_depend_on_the_order_of_collection():
