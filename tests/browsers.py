@@ -14,7 +14,23 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser, Playwright
 
 CHROMIUM: Final = Path("/usr/bin/chromium-headless-shell")
-ARGUMENTS: Final = ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--disable-background-networking"]
+FEATURES: Final = (
+    # Playwright's own, which a second `--enable-features` would replace
+    "CDPScreenshotNewSurface",
+    "SkipListAccountsWithoutGaiaCookies",
+    # With `--in-process-gpu`, these save a sixth of the browser's CPU time: fewer processes, and no new frame host for
+    # each navigation
+    "NetworkServiceInProcess2",
+    "RenderDocument:level/crashed-frame",
+)
+ARGUMENTS: Final = [
+    "--no-sandbox",
+    "--disable-dev-shm-usage",
+    "--disable-gpu",
+    "--in-process-gpu",
+    "--disable-background-networking",
+    f"--enable-features={','.join(FEATURES)}",
+]
 
 
 class SharedBrowser:
