@@ -494,6 +494,8 @@ class Case(TypedDict):
     """the number of the last entry in the history; also the version of the case, as in its `ETag`"""
     step: str | None
     """the current step of the item's procedure"""
+    awaits_applicant: NotRequired[bool]
+    """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: str | None
     """the department that handles it now"""
     answer_by: str | None
@@ -617,8 +619,8 @@ class Official(TypedDict):
 
 class CaseAction(TypedDict):
     action: str
-    """`accept_and_approve` and `accept_and_refuse` take all steps up to the decision in one call; each step gets
-    its own entry in the history"""
+    """`accept_and_approve` and `accept_and_refuse` accept and decide in one call, and finish no other step. With
+    `finish_step` the applicant confirms a step of their own, or staff do so for them"""
     note: NotRequired[str | None]
     form: NotRequired[dict[str, Any] | None]
     missing: NotRequired[list[MissingThing] | None]

@@ -70,6 +70,7 @@ from contracts.events.handling import (
     CaseTransferred,
     DeliveryUndone,
     DocumentsUndone,
+    OpinionEnded,
     OpinionGiven,
     OpinionMissed,
     OpinionWanted,
@@ -138,6 +139,7 @@ from contracts.events.reminders import (
     CertificateEnding,
     ReminderEvent,
     ResultWaiting,
+    StepDue,
 )
 from contracts.events.results import CaseResultRevoked, ResultIssued
 from contracts.events.staff import StaffAppointed, StaffEvent, StaffLeft
@@ -196,6 +198,7 @@ EVENTS: tuple[type[Event], ...] = (
     AnswerDue,
     AppointmentNear,
     ResultWaiting,
+    StepDue,
     CertificateEnding,
     ApplicantJoined,
     CaseTakenOver,
@@ -210,6 +213,7 @@ EVENTS: tuple[type[Event], ...] = (
     OpinionWanted,
     OpinionGiven,
     OpinionMissed,
+    OpinionEnded,
     WorkAppointmentOff,
     ItemChanged,
     RatingInvited,
@@ -374,6 +378,7 @@ __all__ = [
     "MessagePublished",
     "MessageReceived",
     "MessageReferred",
+    "OpinionEnded",
     "OpinionGiven",
     "OpinionMissed",
     "OpinionViewed",
@@ -404,6 +409,7 @@ __all__ = [
     "StaffAppointed",
     "StaffEvent",
     "StaffLeft",
+    "StepDue",
     "WorkAppointmentOff",
     "WorkBasisLost",
     "WorkEscalated",

@@ -211,6 +211,12 @@ class OpinionMissed(WorkNotice):
     type = "work.opinion-missed"
 
 
+class OpinionEnded(WorkNotice):
+    """An officer or a department was asked for an opinion that is no longer needed."""
+
+    type = "work.opinion-ended"
+
+
 @dataclass(frozen=True, slots=True)
 class WorkShared(Event):
     """Somebody assigned several cases at once to the officer `account`, who gets one notice for all of them."""

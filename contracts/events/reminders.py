@@ -27,6 +27,12 @@ class AppointmentNear(ReminderEvent):
     type = "reminder.appointment"
 
 
+class StepDue(ReminderEvent):
+    """The case waits until the applicant has done a step of its procedure, such as a payment, and has confirmed it."""
+
+    type = "reminder.step-due"
+
+
 class ResultWaiting(ReminderEvent):
     """The result of the case has been ready for some days, and the applicant has not collected it."""
 

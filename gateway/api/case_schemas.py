@@ -106,8 +106,8 @@ _DETAILS = {
 class CaseAction(Body):
     action: Code = Field(
         examples=["accept", "request_correction", "correct", "approve", "refuse", "withdraw"],
-        description="`accept_and_approve` and `accept_and_refuse` take all steps up to the decision in one call; each"
-        " step gets its own entry in the history",
+        description="`accept_and_approve` and `accept_and_refuse` accept and decide in one call, and finish no"
+        " other step. With `finish_step` the applicant confirms a step of their own, or staff do so for them",
     )
     note: Note | None = None
     form: Form | None = None
@@ -284,6 +284,9 @@ class Case(BaseModel):
         description="the number of the last entry in the history; also the version of the case, as in its `ETag`"
     )
     step: str | None = Field(description="the current step of the item's procedure")
+    awaits_applicant: bool = Field(
+        default=False, description="the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"
+    )
     handled_by: str | None = Field(description="the department that handles it now")
     answer_by: date | None = Field(description="the last day on which the applicant can answer")
     delivered_by: str | None

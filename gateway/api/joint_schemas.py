@@ -108,6 +108,7 @@ class JointPart(_Part):
     decision: Decision | None
     due: Due | None
     answer_by: date | None
+    awaits_applicant: bool = Field(default=False, description="whether its case waits in a step of the applicant")
     delivered_by: str | None
     updated_at: datetime | None
     can_withdraw: bool = Field(description="whether the applicant can still withdraw it")

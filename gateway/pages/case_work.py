@@ -276,27 +276,6 @@ def _last_asked(file: dict[str, Any]) -> dict[str, Any]:
     return next((entry for entry in reversed(file["history"]) if entry["event"] in _ASKING), {})
 
 
-def steps_of(file: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
-    """Return the usual steps of the procedure, without corrections. `state` says how far the case is: `done`, `here` or
-    `ahead`."""
-    steps = [step for step in file["item"].get("steps", ()) if not _is_aside(step, file["item"])]
-    codes = [step["code"] for step in steps]
-    case = file["case"]
-    if case["step"] not in codes:
-        return []
-    here = len(codes) if case["status"] == "closed" else codes.index(case["step"])
-    states = ("done" if n < here else "here" if n == here else "ahead" for n in range(len(steps)))
-    return [{"name": say.pick(step["name"]), "state": state} for step, state in zip(steps, states, strict=True)]
-
-
-def _is_aside(step: dict[str, Any], item: dict[str, Any]) -> bool:
-    """Return whether the page leaves out a step of the procedure because most cases never reach it. This is a
-    correction, or an end without an approval."""
-    is_first = step["code"] == item["steps"][0]["code"]
-    is_end = not step.get("next")
-    return (step["role"] == "applicant" and not is_first) or (is_end and step["role"] != "platform")
-
-
 def _form(name: str, file: dict[str, Any], say: Catalogue, posted: FormData) -> ActionForm:
     given = file["choices"].get(name, [])
     things = _things(name, given, file, say)

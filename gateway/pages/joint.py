@@ -39,7 +39,7 @@ async def _show(page: Page, number: str, status: int = 200, fault: str = "") -> 
         status=status,
         joint=joint,
         wish=next(filter(None, wishes), None) if is_mine else None,
-        asked=[part for part in joint["parts"] if part["answer_by"]],
+        asked=[part for part in joint["parts"] if part["answer_by"] or part.get("awaits_applicant")],
         because={item: [parts[each]["item_name"] for each in part["because"]] for item, part in parts.items()},
         differing=[
             (each["title"], [parts[item]["item_name"] for item in each["parts"]]) for each in joint["differing"]

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from gateway.languages import Catalogue
-from gateway.pages import case_work, printed_photo
+from gateway.pages import case_steps, case_work, printed_photo
 from gateway.pages.appointed import appointment_of
 from gateway.pages.evidence import fetched
 
@@ -23,7 +23,7 @@ class NextStep:
     (`#documents`).
 
     `is_wish` says that the step is optional. `is_fetched_at` says that the page also shows where and when the result
-    can be collected.
+    can be collected. With an `action`, the button leads nowhere, but does this action on the case.
     """
 
     text: str
@@ -35,6 +35,7 @@ class NextStep:
     also: str = ""
     is_fetched_at: bool = False
     is_wish: bool = False
+    action: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +87,14 @@ def _originals(shown: Shown) -> str:
     brought = [each for each in documents if each.get("code") in named and each.get("electronic") is False]
     names = shown.say("list.comma").join(shown.say.pick(each["name"]) for each in brought)
     return shown.say("next.originals", names=names) if names else ""
+
+
+def _confirm(shown: Shown) -> NextStep | None:
+    step = case_steps.current_of(shown.file, shown.say)
+    if step is None or "finish_step" not in shown.file["actions"]:
+        return None
+    text, button = (shown.say(key, step=step.name) for key in ("step.yours", "step.confirm"))
+    return NextStep(text, button, note=case_steps.instructions_of(shown.file), action="finish_step")
 
 
 def _look_at_evidence(shown: Shown) -> NextStep | None:
@@ -181,6 +190,7 @@ def _rate(shown: Shown) -> NextStep | None:
 
 _STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
     _answer,
+    _confirm,
     _look_at_evidence,
     _hand_in,
     _come,

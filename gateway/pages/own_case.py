@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from chassis import clock
 from contracts.encounters import tells_opinion
-from gateway.pages import case_work, news, standing
+from gateway.pages import case_steps, news, standing
 from gateway.pages.appointed import event_of
 from gateway.pages.documents import OPEN
 from gateway.pages.evidence import never_asked
@@ -73,6 +73,8 @@ def _who(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> dict[str, s
     other people by their names."""
     event, agent, acting = event_of(entry), entry.get("agent"), page.acting
     happened = page.say.word("happened", event)
+    if step := case_steps.finished_in(file, page.say, entry):
+        return {"happened": page.say("step.happened", step=step), "for_whom": _confirmed_by(page, entry, file)}
     if entry["actor"] == PARTNER:
         for_whom = page.say("one-case.for-you") if acting is None and page.place.name != "visit" else ""
         return {"happened": page.say(f"acted.{event}", name=partner_of(page, file)), "for_whom": for_whom}
@@ -91,10 +93,23 @@ def _who(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> dict[str, s
     return {"happened": said, "for_whom": page.say("one-case.for", name=acting.name)}
 
 
+def _confirmed_by(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> str:
+    """Return who has confirmed a step of the applicant in their place, or an empty text."""
+    if entry["actor"] == CITIZEN or entry["details"]["step"] not in file.get("steps", {}).get("of_applicant", ()):
+        return ""
+    if entry["actor"] == PARTNER:
+        name = partner_of(page, file)
+    elif entry["actor"] == AGENT:
+        name = page.signed_in.helpers.get(entry.get("agent", "")) or page.say("one-case.helper")
+    else:
+        name = page.say("step.staff")
+    return page.say("step.confirmed-by", name=name)
+
+
 def _way(file: dict[str, Any], page: Page) -> tuple[int, int] | None:
     """Return how far an open case is: the number of its present step, and the number of all steps. Return `None` for a
     case that has ended, or that has too few steps to count."""
-    steps = [each["state"] for each in case_work.steps_of(file, page.say)]
+    steps = [each["state"] for each in case_steps.steps_of(file, page.say)]
     if file["case"]["status"] not in OPEN or "here" not in steps or len(steps) < _SHORTEST_WAY:
         return None
     return steps.index("here") + 1, len(steps)
@@ -104,7 +119,7 @@ def _ahead(file: dict[str, Any], page: Page) -> list[str]:
     """Return the names of the steps that an open case has not reached yet."""
     if file["case"]["status"] not in OPEN:
         return []
-    return [each["name"] for each in case_work.steps_of(file, page.say) if each["state"] == "ahead"]
+    return [each["name"] for each in case_steps.steps_of(file, page.say) if each["state"] == "ahead"]
 
 
 def _news_at(page: Page, case: dict[str, Any]) -> str:

@@ -13,6 +13,7 @@ from starlette.datastructures import FormData
 
 from contracts.files import MEDIA_TYPES, PDF, PICTURES
 from gateway.pages import (
+    case_steps,
     case_work,
     granting,
     newer_certificate,
@@ -107,7 +108,9 @@ def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], poste
         "reasons": refusals.reasons_in(posted),
         "missing": case_work.missing_of(file, page.say),
         "note_asked": case_work.note_asked(file),
-        "steps": case_work.steps_of(file, page.say),
+        "steps": case_steps.steps_of(file, page.say),
+        "current_step": case_steps.current_of(file, page.say),
+        "finished_in": partial(case_steps.finished_in, file, page.say),
         "notes": file["notes"],
         "result": file["result"],
         "assigned": file["assigned"],

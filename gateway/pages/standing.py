@@ -53,6 +53,7 @@ _RULES: Final[tuple[_Rule, ...]] = (
     ("suspended", lambda it: it.has(status="suspended")),
     ("correction-requested", lambda it: it.has(status="correction_requested")),
     ("provisionally-accepted", lambda it: it.has(status="provisionally_accepted")),
+    ("awaits-applicant", lambda it: bool(it.case.get("awaits_applicant"))),
     ("papers-under-way", lambda it: it.has(status="submitted") and it.case["papers"] in ("at-hall", "under-way")),
     ("delegated", lambda it: it.is_elsewhere),
     ("reviewed", lambda it: it.turn == "case.reopened"),
@@ -86,6 +87,9 @@ def of_anybody(progress: dict[str, Any], say: Catalogue) -> str:
     """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
     the answer of `cases.get_progress`."""
     status = (progress["decision"] or _ENDED) if progress["status"] == _ENDED else progress["status"]
+    is_applicants_turn = progress.get("awaited") == "applicant" or progress.get("awaits_applicant")
+    if is_applicants_turn and status in ("submitted", "accepted"):
+        status = "awaits_applicant"
     name = say.pick(progress.get("department_name"))
     department = say("stands.the", name=name) if name else say.word("department", progress["department"])
     stands = say(f"progress.stands-{status.replace('_', '-')}", department=department)
@@ -138,7 +142,7 @@ def _then(case: dict[str, Any], say: Catalogue) -> str:
     due = case["due"]
     if case["answer_by"]:
         return say("stands.answer-by", day=say.last_day(case["answer_by"]))
-    if case["status"] == "suspended" and due["days_left"]:
+    if (case["status"] == "suspended" or case.get("awaits_applicant")) and (due["days_left"] or 0) > 0:
         return say("stands.after-pause" if due["days_left"] > 1 else "stands.after-pause-one", days=due["days_left"])
     expected = expected_on(due)
     if not expected or case["decision"]:

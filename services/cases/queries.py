@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any
+from typing import Any, TypedDict
 
 from chassis.database import Session
 from contracts import access
@@ -41,6 +41,7 @@ from services.cases.undoing.undoable import find_undoable
 from services.cases.views import case_view, entry_view, promise_view, readable
 from services.cases.work import acting, deciding, people, requests, states
 from services.cases.work.case import Case
+from services.cases.work.procedure import Procedure
 from services.cases.work.requests import Request
 from services.cases.work.situation import Missing
 from services.cases.work.states import AWAITING
@@ -140,6 +141,7 @@ def get_case_file(
         "crossing": cross_region_view(case, history, tx.places),
         "contacts": contacts_of_case(tx.places, case),
         "evidence": evidence,
+        "steps": _steps(case, item.procedure),
     }
     if asked_about:
         file["opinions"] = [opinions.opinion_view(tx.actor, case, each, names) for each in asked_about]
@@ -163,6 +165,23 @@ def get_case_file(
     if "transfer" in actions:
         shown["choices"]["transfer"] = offices_view(case, tx.places)
     return shown
+
+
+class StepsView(TypedDict):
+    """The `current` step of a case, whether it `is_awaited` from the applicant now, and all steps `of_applicant` in
+    which a case waits."""
+
+    current: str
+    is_awaited: bool
+    of_applicant: list[str]
+
+
+def _steps(case: Case, procedure: Procedure) -> StepsView:
+    return {
+        "current": procedure.step(case.step, case.status).code,
+        "is_awaited": procedure.awaited(case.step, case.status) is not None,
+        "of_applicant": [step.code for step in procedure.steps.values() if procedure.waits(step)],
+    }
 
 
 def _mending(actor: Actor, case: Case, undoable: Any | None) -> dict[str, Any]:

@@ -42,7 +42,7 @@ def case_view(case: Case, catalogue: Catalogue) -> dict[str, Any]:
         "filed_hall": case.filed_hall,
         "papers": case.papers,
         "appointment_on": _day(case.appointment_on),
-    }
+    } | ({"awaits_applicant": True} if case.awaits_applicant else {})
 
 
 def unused_view(unused: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:

@@ -241,6 +241,7 @@ def _standing(fields: dict[str, Any], names: Mapping[str, str]) -> Standing:
         decision=fields.get("decision"),
         named=fields.get("named") or "",
         appointment=_appointment(fields.get("appointment")),
+        step=fields.get("step"),
         helpers={event: name for event, name in helpers.items() if name},
     )
 

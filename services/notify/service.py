@@ -57,7 +57,8 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @on_event(
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
-        *("work.opinion-wanted", "work.opinion-given", "work.opinion-missed", "work.appointment-off"),
+        *("work.opinion-wanted", "work.opinion-given", "work.opinion-missed", "work.opinion-ended"),
+        "work.appointment-off",
     )
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:
         escalations.tell_of_work(session, envelope, self._mornings)

@@ -67,6 +67,7 @@ class Standing:
     - `helpers`: the names of people who have acted for the applicant, by the events of their acts.
     - `named`: a part of the name of whom the case is about. Parents apply for each of their children.
     - `appointment`: the one for which the case is suspended.
+    - `step`: the name of the step that the applicant has to confirm. Empty if there is none, and None if it is unknown.
     """
 
     status: str
@@ -87,12 +88,16 @@ class Standing:
     decision: str | None = None
     named: str = ""
     appointment: Appointment | None = None
+    step: ItemNames | None = None
     helpers: Mapping[str, str] = field(default_factory=dict)
 
 
 SHARED: Final = "work.shared"
 """The event that several cases were given to an officer at once. In this event, `number` is how many cases there
 are."""
+
+_WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opinion-ended-department": "opinions"}
+"""Events whose link leads to a worklist. Whoever was asked for an opinion may no longer open the case."""
 
 APPLY_NOW: Final = "reminder.apply-now"
 """The event for a person who has asked to be told when they can apply for a service. It names the service item, and no
@@ -129,8 +134,8 @@ class Topic:
             return f"{base_url}/work/rectifications"
         if self.event.startswith("rectification."):
             return f"{base_url}/cases/{self.number}/rectification"
-        if self.event == SHARED:
-            return f"{base_url}/work?shown=mine"
+        if self.event in _WORKLISTS:
+            return f"{base_url}/work?shown={_WORKLISTS[self.event]}"
         if not self.is_of_case:
             return f"{base_url}/{'work/' if self.event == 'message.escalated' else ''}messages/{self.number}"
         return f"{base_url}/{self._page}"
@@ -275,6 +280,7 @@ def _facts(standing: Standing, locale: str) -> dict[str, Any]:
         "time": appointment.time if appointment else "",
         "place": _one_line(appointment.place) if appointment else "",
         "who": _one_line(appointment.who) if appointment else "",
+        "step": _one_line(in_language(standing.step or {}, locale)),
         "due": _spelled(standing.due_on, locale),
         # until a case is accepted, its time limit is the one for the first check of the application
         "checked_by": _spelled(standing.due_on if standing.status == "submitted" else None, locale),

@@ -78,7 +78,7 @@ def test_a_site_visit_is_told_and_the_clock_waits_for_the_officer(browser, base,
         open_signed_in(officer, f"/cases/{number}", OFFICER)
         follow(officer.locator(f"a[href='/cases/{number}/appointment']"))
         officer.locator("#on").fill(today)
-        officer.locator("#time").fill("14:30")
+        officer.locator("#time").fill("23:59")
         follow(officer.locator("button[name=does][value=arrange]"))
         expect(officer.locator("#where-fault")).to_be_visible()
         if scripts:
@@ -86,13 +86,16 @@ def test_a_site_visit_is_told_and_the_clock_waits_for_the_officer(browser, base,
         officer.locator("#where").fill(PLACE)
         officer.locator("#who").fill(GUEST)
         follow(officer.locator("button[name=does][value=arrange]"))
+        if officer.url.endswith("/appointment"):
+            # today is a day off
+            follow(officer.locator("button[name=sure][value=yes]"))
         expect(officer.locator("#appointment")).to_contain_text(PLACE)
         if scripts:
             require_for_everybody(officer, language)
 
         with visiting(browser, base, language, scripts=scripts) as citizen:
             open_signed_in(citizen, f"/cases/{number}")
-            for said in ("14:30", PLACE, GUEST):
+            for said in ("23:59", PLACE, GUEST):
                 expect(citizen.locator("#next")).to_contain_text(said)
             if scripts:
                 require_for_everybody(citizen, language)

@@ -197,3 +197,51 @@ def test_nobody_makes_an_appointment_who_does_not_work_on_the_case(office):
     office.act("resume")
     with pytest.raises(ActionNotAllowed):
         office.call_off()
+
+
+def test_a_new_note_is_a_change_and_stays_when_the_appointment_is_moved(office):
+    def last():
+        entry = office.case()["history"][-1]
+        return entry["sequence"], entry["note"]
+
+    office.arrange(note="Bring the plan.")
+    first, _ = last()
+    office.arrange(note="Bring both plans.")
+    office.arrange(note="Bring both plans.")
+    assert last() == (first + 1, "Bring both plans.")
+    office.arrange(LATER)
+    assert last() == (first + 2, "Bring both plans.")
+    office.arrange(LATER, note="")
+    assert last() == (first + 3, None)
+    office.arrange(LATER, note="Bring the plan.")
+    office.call_off(note="Bring the plan.")
+    assert last() == (first + 5, None)
+
+
+def test_an_hour_that_has_passed_is_refused(office):
+    # it is ten o'clock in China
+    today = VISIT | {"on": "2026-03-02"}
+    with pytest.raises(InvalidInput) as refused:
+        office.act("suspend", details={"reason": "hearing", "appointment": today | {"time": "09:59"}})
+    assert refused.value.faults[0]["pointer"] == "/appointment/time"
+    office.arrange(today | {"time": "10:00"})
+    with pytest.raises(InvalidInput):
+        office.arrange(today | {"time": "03:00"})
+
+
+def test_a_day_off_and_a_second_appointment_get_a_question_first(office):
+    def warnings(appointment, note=None):
+        arguments = (office.number, "inspection", appointment, note)
+        return office.do(office.approver, appointments.arrange, *arguments, warns=True, at=NOW)
+
+    assert warnings(VISIT) == []
+    office.number = office.file()
+    office.act("accept", CLERK)
+    sunday = VISIT | {"on": "2026-03-08"}
+    assert warnings(sunday) == ["day-off"]
+    assert warnings(VISIT) == ["same-time"]
+    assert warnings({"on": VISIT["on"], "place": "Hall 2"}) == ["same-day"]
+    assert office.case()["case"]["status"] == "accepted"
+    assert warnings(VISIT | {"time": "09:00"}) == []
+    office.arrange(sunday)
+    assert warnings(sunday, "Bring the plan.") == []

@@ -12,7 +12,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermit
 from services.cases import commands, store
 from services.cases.documents import queries as documents
 from services.cases.handling import notes
-from services.cases.lists import worklist
+from services.cases.lists import next_case, worklist
 from services.cases.opinions import commands as opinions
 from services.cases.opinions import queries as opinion_queries
 from tests.integration.test_cases_second_officer import CLERK, NOW, Office
@@ -138,6 +138,7 @@ def test_who_is_asked_finds_the_question_in_their_work_and_who_has_asked_is_told
     assert office.number not in [each["number"] for each in office.work(office.expert, "opinions")["items"]]
     assert office.told() == [
         ("work.opinion-wanted", OTHERS, "-"),
+        ("work.opinion-ended", OTHERS, "-"),
         ("work.opinion-given", "civil-affairs", office.approver.subject),
     ]
 
@@ -182,7 +183,7 @@ def test_after_the_last_day_the_case_is_hidden_again(office):
     assert office.told()[-1] == ("work.opinion-missed", "civil-affairs", office.approver.subject)
     # the event may come again
     office.pass_day(opinion)
-    assert len(office.told()) == 2
+    assert len(office.told()) == 3
 
 
 def test_a_question_that_is_taken_back_hides_the_case_from_its_department_alone(office):
@@ -216,7 +217,7 @@ def test_a_press_that_is_repeated_changes_nothing(office):
     assert office.ask() == opinion
     office.give(opinion)
     office.give(opinion)
-    assert len(office.told()) == 2
+    assert len(office.told()) == 3
     with pytest.raises(ActionNotAllowed):
         office.give(opinion, answer="There is one after all.")
 
@@ -274,3 +275,38 @@ def test_who_is_asked_may_see_the_documents(office):
         office.do(office.expert, documents.list_documents, {"number": office.number}, at=NOW)
     office.ask()
     assert office.do(office.expert, documents.list_documents, {"number": office.number}, at=NOW)["asked"]
+
+
+@pytest.mark.parametrize("end", ["taken back", "withdrawn", "missed", "answered"])
+def test_whoever_was_asked_learns_that_the_question_has_ended(office, end):
+    opinion = office.ask()
+    {
+        "taken back": lambda: office.do(office.approver, opinions.end, office.number, opinion, at=NOW),
+        "withdrawn": lambda: office.do(office.citizen, commands.act_on_case, office.number, "withdraw", at=NOW),
+        "missed": lambda: office.pass_day(opinion),
+        "answered": lambda: office.give(opinion),
+    }[end]()
+    assert office.told().count(("work.opinion-ended", OTHERS, "-")) == 1
+
+
+def test_the_day_that_is_offered_is_not_after_that_of_the_case(office):
+    def offered(days):
+        at = NOW + timedelta(days=days)
+        return office.do(office.approver, opinion_queries.get_asking, office.number, at=at)["until"]
+
+    assert office.case().due_on.isoformat() == offered(0) == offered(1) == "2026-03-03"
+    assert offered(2) == "2026-03-05"
+    office.do(office.approver, opinions.ask, office.number, OTHERS, "Why?", offered(1), at=NOW + timedelta(days=1))
+
+
+def test_next_case_skips_a_case_that_waits_for_an_opinion(office):
+    def reaches(officer):
+        seen = [""]
+        while (number := office.do(officer, next_case.get_next_work, seen[-1], at=NOW)) not in (None, *seen):
+            seen.append(number)
+        return office.number in seen
+
+    opinion = office.ask(office.colleague.subject)
+    assert (reaches(office.approver), reaches(office.colleague)) == (False, True)
+    office.give(opinion, office.colleague)
+    assert reaches(office.approver)

@@ -73,19 +73,30 @@ WITH_A_CHOICE = procedure(
     ("way", "acts"),
     [
         (SHORT, ["accept", "approve"]),
-        (LONG, ["accept", "finish_step", "approve"]),
+        (LONG, []),
         (BY_ANOTHER, []),
         (WITH_A_CHOICE, []),
     ],
 )
-def test_all_that_leads_to_the_approval_is_done_in_one_go(way: Procedure, acts: list[str]) -> None:
+def test_one_go_approves_only_if_the_decision_follows_the_acceptance(way: Procedure, acts: list[str]) -> None:
     assert acts_to("accept_and_approve", OFFICER, filed(), way) == acts
+
+
+def test_one_go_finishes_no_step_of_an_accepted_case() -> None:
+    assert acts_to("accept_and_approve", OFFICER, filed(status="accepted", step="look"), LONG) == []
+    assert acts_to("accept_and_approve", OFFICER, filed(status="accepted", step="decide"), LONG) == ["approve"]
+
+
+def test_the_competent_department_refuses_without_finishing_steps() -> None:
+    assert acts_to("accept_and_refuse", OFFICER, filed(), LONG) == ["accept", "refuse"]
+    inspected = filed(status="accepted", step="look", handler=ELSEWHERE.department)
+    assert acts_to("accept_and_refuse", ELSEWHERE, inspected, BY_ANOTHER) == []
 
 
 def test_what_is_accepted_provisionally_is_not_approved_before_its_papers_have_come() -> None:
     case = filed(status="provisionally_accepted", step="look")
     assert acts_to("accept_and_approve", OFFICER, case, LONG) == []
-    assert acts_to("accept_and_refuse", OFFICER, case, LONG) == ["finish_step", "refuse"]
+    assert acts_to("accept_and_refuse", OFFICER, case, LONG) == ["refuse"]
 
 
 @pytest.mark.parametrize("name", DECISIONS)

@@ -61,11 +61,12 @@ def test_the_form_has_the_appointment_that_there_is() -> None:
     form = door.get(PAGE).text
     assert 'value="hearing" selected' in form
     assert 'value="2026-12-31"' in form
+    assert ">Bring the plan.</textarea>" in form
     changed = {"reason": "hearing", "on": "2027-01-04", "time": "", "where": "Hall 2", "who": "", "note": ""}
     answer = door.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
     assert answer.status_code == 303
     assert rpc.of("cases.arrange_appointment") == [
-        ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, None, [2])
+        ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, "", [2], True)
     ]
 
 
@@ -88,3 +89,15 @@ def test_an_appointment_is_called_off_by_one_press() -> None:
     rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
     door.post(PAGE, data={"does": "call-off", "note": "She is ill.", "_version": "2"})
     assert rpc.of("cases.call_off_appointment") == [("OH-1", "She is ill.", [2])]
+
+
+def test_a_warning_is_a_question_and_nothing_typed_is_lost() -> None:
+    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": ["day-off"]}, **OFFICER)
+    typed = {"reason": "hearing", "on": "2027-01-03", "where": "Hall 2", "note": "Bring both.", "does": "arrange"}
+    question = door.post(PAGE, data=typed, headers={"Accept-Language": "en"}).text
+    assert "This is a day off." in question
+    assert 'name="note" value="Bring both."' in question
+    assert ">Bring both.</textarea>" in door.post(PAGE, data=typed | {"sure": "no"}).text
+    rpc.answers["cases.arrange_appointment"] = []
+    assert door.post(PAGE, data=typed | {"sure": "yes"}).status_code == 303
+    assert [call[-1] for call in rpc.of("cases.arrange_appointment")] == [True, False]

@@ -305,3 +305,35 @@ def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
     assert "abcd-efgh-jkmn" in page
     assert "oh-qr__svg" in page
     assert "Submitted and accepted" in page
+
+
+@pytest.mark.parametrize(
+    ("status", "events", "title"),
+    [
+        ("not_accepted", ["not-accepted"], "Not accepted"),
+        ("withdrawn", ["withdrawn"], "Application withdrawn"),
+        ("lapsed", ["correction-requested", "lapsed"], "Application ended without an answer"),
+        ("correction_requested", ["correction-requested"], "Submitted"),
+        ("correction_requested", ["accepted", "correction-requested"], "Submitted and accepted"),
+        ("provisionally_accepted", ["provisionally-accepted"], "Accepted, with documents to follow"),
+    ],
+)
+def test_a_receipt_can_be_printed_again_with_its_true_title(status: str, events: list[str], title: str) -> None:
+    history = [FILE["history"][0] | {"event": f"case.{event}"} for event in events]
+    case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": status}
+    _, door = serving(**{"cases.get_case_file": FILE | {"case": case, "history": history}})
+    receipt = "/hall/visit/cases/OH-1/receipt"
+    assert f'href="{receipt}"' in door.get("/hall/visit/cases/OH-1").text
+    assert f'id="receipt">{title}</h1>' in door.get(receipt, headers=EN).text
+
+
+def test_a_clerk_confirms_a_step_for_the_person() -> None:
+    matter = {"next": "wait", "number": "OH-1", "item_name": CASE["item_name"], "step": {"en": "Pay"}, "sequence": 4}
+    rpc, door = serving(**{"cases.get_counter": [matter], "cases.act_on_case": CASE})
+    page = door.get("/hall/visit/", headers=EN).text
+    assert "Waiting for the applicant: Pay" in page
+    assert 'href="/hall/visit/cases/OH-1/receipt"' in page
+    done = door.post("/hall/visit/cases/OH-1/next", data={"action": "finish_step", "_version": "4"})
+    assert done.headers["location"] == "/hall/visit/?done=finish_step"
+    assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [4])]
+    assert in_whose_name(rpc, "cases.act_on_case") == [("sub-1", "clerk-1")]

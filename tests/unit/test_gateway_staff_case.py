@@ -193,3 +193,51 @@ def test_what_only_the_clock_has_written_asks_nobody_to_read_the_case_again(even
     _, door = staff(file=shown)
     asked = door.post(SENT_TO, data={"action": "not_accept", "_version": str(CASE["sequence"])})
     assert asked.status_code == status
+
+
+STEPS = [
+    {"code": code, "name": {"en": code.title()}, "role": role, "next": following}
+    for code, role, following in (
+        ("apply", "applicant", ["visit"]),
+        ("visit", "officer", ["pay"]),
+        ("pay", "applicant", ["issue"]),
+        ("issue", "platform", []),
+    )
+]
+VISITED = {"sequence": 2, "event": "case.step-finished", "actor": "officer", "note": "Pay at window 3."}
+
+
+def in_step(step: str) -> dict[str, Any]:
+    return {
+        "item": WAITING["item"] | {"steps": STEPS},
+        "case": CASE | {"status": "accepted", "step": step, "sequence": 2},
+        "history": [*HISTORY, HISTORY[0] | VISITED | {"details": {"step": "visit", "next_step": "pay"}}],
+        "steps": {"current": step, "is_awaited": step == "pay", "of_applicant": ["pay"]},
+        "actions": ["finish_step"],
+    }
+
+
+@pytest.mark.parametrize(
+    ("step", "heading", "button"),
+    [
+        ("visit", "Current step: Visit", "Finish “Visit”"),
+        ("pay", "Waiting for the applicant: Pay", "Confirm “Pay” for the applicant"),
+    ],
+)
+def test_heading_button_and_history_name_the_step(step: str, heading: str, button: str) -> None:
+    _, door = staff(file=in_step(step))
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert heading in page.partition("<h1")[2].partition("</h1>")[0]
+    assert f'data-key="a">{button}' in page
+    assert "Step finished: Visit" in page
+
+
+def test_the_applicant_confirms_their_step_on_the_page_of_the_case() -> None:
+    file = in_step("pay")
+    file["case"] |= {"applicant": "sub-1", "awaits_applicant": True}
+    rpc, door = staff(file=file)
+    page = door.get(PAGE, headers=ENGLISH).text
+    for words in ("is waiting for you", "Pay at window 3.", 'value="finish_step">I have done “Pay”', "Done: Visit"):
+        assert words in page
+    assert door.post(SENT_TO, data={"action": "finish_step", "_version": "2"}).status_code == 303
+    assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [2])]

@@ -42,6 +42,7 @@ GIVEN = (
     *("work.opinion-wanted", "work.opinion-wanted-department", "work.opinion-given", "work.opinion-missed"),
     *("work.appointment-off", "work.appointment-off-department"),
 )
+NO_LONGER_ASKED = ("work.opinion-ended", "work.opinion-ended-department")
 OF_MESSAGES = tuple(event for event in TOPIC_OF_EVENT if event.startswith("message."))
 RATED = ("rectification.answered", "rectification.settled", "rectification.closed")
 
@@ -51,6 +52,11 @@ def test_who_gets_many_cases_reads_how_many_and_is_led_to_the_worklist(locale: s
     topic = Topic("work.shared", "30", None)
     assert "30" in render(topic, locale, {}, BASE_URL).subject
     assert topic.link(BASE_URL) == f"{BASE_URL}/work?shown=mine"
+
+
+@pytest.mark.parametrize("event", NO_LONGER_ASKED)
+def test_who_is_no_longer_asked_is_not_led_to_a_case_that_is_hidden(event: str) -> None:
+    assert topic(event).link(BASE_URL) == f"{BASE_URL}/work?shown=opinions"
 
 
 def test_every_event_has_a_topic_that_people_can_choose() -> None:

@@ -18,7 +18,16 @@ from gateway.services import cases
 
 router = APIRouter(prefix="/cases")
 
-NOT_ACCEPTED: Final = "submitted"
+_TITLES: Final = {
+    "submitted": "counter.submitted",
+    "provisionally_accepted": "counter.provisional",
+    "not_accepted": "counter.turned-down",
+    "withdrawn": "counter.withdrawn",
+    "lapsed": "counter.lapsed",
+}
+"""The title of the receipt for each status that is no plain acceptance."""
+_TURNS: Final = ("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.lapsed")
+"""The entries of the history that accept a case, or after which it has to be accepted again."""
 
 
 @router.get("/{number:code}/receipt")
@@ -29,7 +38,7 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
     return page.render(
         "counter_receipt.html",
         case=file["case"],
-        is_accepted=file["case"]["status"] != NOT_ACCEPTED,
+        title=_title_of(file),
         stands=standing.in_words(file, page.say),
         papers=_papers(file, page.say),
         department=standing.department_of(file, page.say),
@@ -38,6 +47,15 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
         qr=drawn(address_of(page.request.app.state.settings.base_url, code["progress_code"])),
         **code,
     )
+
+
+def _title_of(file: dict[str, Any]) -> str:
+    """Return the key of the title. A correction can be requested before the acceptance and after it."""
+    status = file["case"]["status"]
+    turns = [entry["event"] for entry in file["history"] if entry["event"] in _TURNS]
+    if status == "correction_requested" and not (turns and turns[-1] in _TURNS[:2]):
+        status = "submitted"
+    return _TITLES.get(status, "counter.accepted")
 
 
 def _papers(file: dict[str, Any], say: Catalogue) -> list[str]:

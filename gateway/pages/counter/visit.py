@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
 from gateway.pages.case_work import seen_in
 from gateway.pages.counter.clerks import act, clerk_of
+from gateway.pages.evidence import version_in
 from gateway.pages.home import Looked, LookedFor, lead_to_case
 from gateway.pages.page import Page, ThisPage, text_in
 from gateway.pages.undoing import entry_in
@@ -29,6 +30,7 @@ START: Final = f"{VISIT_PLACE.base}/"
 BEGUN: Final = "draft"
 DELIVER: Final = "deliver"
 ACCEPT: Final = "accept"
+CONFIRM: Final = "finish_step"
 UNDO: Final = "undo"
 FAMILY: Final = "family"
 """A value of the parameter `done` in the page's address. The page then says that somebody may now act for the citizen
@@ -82,7 +84,7 @@ async def _show(page: Page, looked: Looked | None = None, *, status: int = 200, 
         begun={each["item"]: each["draft"] for each in matters if each["next"] == BEGUN},
         looked=looked if found else None,
         next_cursor=found["next"] if found else None,
-        done=done if done in (DELIVER, *TAKE, FAMILY, UNDO) else "",
+        done=done if done in (DELIVER, *TAKE, CONFIRM, FAMILY, UNDO) else "",
         # what was just entered can be undone, and has a receipt
         entered=_entered(asked.get("case", ""), asked.get("entry", "")) if done in (DELIVER, *TAKE) else None,
         fault=fault,
@@ -96,8 +98,8 @@ def _entered(number: str, entry: str) -> dict[str, str] | None:
 
 @router.post("/cases/{number:code}/next")
 async def do_next(page: ThisPage, number: str) -> Response:
-    """Take the action that the page offers for a case as the next step: accept it, hand over its result, or enter
-    documents."""
+    """Take the action that the page offers for a case as the next step: accept it, hand over its result, enter
+    documents, or confirm a step of the citizen."""
     posted = await page.form()
     action, seen = text_in(posted, "action"), seen_in(posted)
     clerk = await clerk_of(page)
@@ -105,6 +107,9 @@ async def do_next(page: ThisPage, number: str) -> Response:
         if action == ACCEPT:
             await act(page, clerk, number, action, seen=seen)
             return RedirectResponse(f"{START}cases/{number}/receipt", 303)
+        if action == CONFIRM:
+            await page.call(cases.act_on_case, number, action, None, None, None, version_in(posted))
+            return RedirectResponse(f"{START}?done={action}", 303)
         if action == DELIVER:
             case = await act(page, clerk, number, action, way="counter")
         elif action in TAKE:

@@ -9,10 +9,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.working_days import day_of
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from contracts.events import CaseSuspended
 from services.cases import changing, forms, store
+from services.cases.appointments import warnings
 from services.cases.commands import act_on_case
 from services.cases.handling.outdating import telling_changes, versions_read
 from services.cases.reminders import commands as reminders
@@ -20,7 +20,7 @@ from services.cases.transaction import Transaction
 from services.cases.work import acting, action_details, faults, people, states
 from services.cases.work.allowing import Versions
 from services.cases.work.case import Case, Change
-from services.cases.work.situation import Appointment
+from services.cases.work.situation import NO_DETAILS, Appointment, Details
 from services.cases.work.telling import facts_in, iso
 
 ARRANGE: Final = "arrange_appointment"
@@ -34,44 +34,52 @@ def arrange(
     appointment: object,
     note: object = None,
     versions: Versions = None,
-) -> None:
+    warns: bool = False,
+) -> list[str]:
     """Make an appointment with the applicant, or change the one that there is. A case that is not suspended yet is
     suspended for it.
 
-    `reason` is one of `states.APPOINTMENTS`, and `appointment` is as in `action_details`. The same appointment again
-    changes nothing. The errors are those of `act_on_case`.
+    `reason` is one of `states.APPOINTMENTS`, and `appointment` is as in `action_details`. Without a `note`, that of the
+    present appointment stays; an empty one removes it. The same appointment with the same note changes nothing. The
+    errors are those of `act_on_case`.
+
+    With `warns`, an appointment that is probably a mistake is not made, and the reasons are returned (`warnings`).
     """
     case = _lock(tx, number, ARRANGE)
     asked = {"reason": reason, "appointment": appointment}
     wanted = action_details.read(asked)
     if wanted.appointment is None:
         raise InvalidInput([forms.fault("/appointment", "required", True)])
-    if case.status != states.SUSPENDED:
-        act_on_case(tx, number, "suspend", note=note, details=asked, versions=versions)
-        return
-    said = forms.require_text(note, "/note", forms.MAX_NOTE)
-    last = _last_told(tx, case)
-    if (last.get("reason"), last.get("appointment")) == (wanted.reason, wanted.appointment.to_dict()):
-        return
-    _require_possible(tx, case, versions)
-    wrong = faults.appointment_faults(wanted, day_of(tx.now))
+    last, last_note = _last_told(tx, case)
+    text = last_note if note is None else forms.require_text(note, "/note", forms.MAX_NOTE)
+    if (last.get("reason"), last.get("appointment"), last_note) == (wanted.reason, wanted.appointment.to_dict(), text):
+        return []
+    _require_possible(tx, case, versions, wanted)
+    wrong = faults.appointment_faults(wanted, tx.now)
     if wrong:
         raise InvalidInput(wrong)
-    _enter(tx, case, str(wanted.reason), wanted.appointment, said)
+    if warns and (found := warnings.find(tx, case, wanted.appointment, last.get("appointment") or {})):
+        return found
+    if case.status == states.SUSPENDED:
+        _enter(tx, case, str(wanted.reason), wanted.appointment, text)
+    else:
+        act_on_case(tx, number, "suspend", note=text, details=asked, versions=versions)
+    return []
 
 
 def call_off(tx: Transaction, number: str, note: object = None, versions: Versions = None) -> None:
     """Call the appointment off. The case stays suspended until an officer resumes it or makes another appointment. To
     call it off twice changes nothing."""
     case = _lock(tx, number, CALL_OFF)
-    said = forms.require_text(note, "/note", forms.MAX_NOTE)
-    last = _last_told(tx, case) if case.status == states.SUSPENDED else {}
+    text = forms.require_text(note, "/note", forms.MAX_NOTE)
+    last, last_note = _last_told(tx, case)
     if case.appointment_on is None:
         if "called_off" in last:
             return
         raise ActionNotAllowed(CALL_OFF, case.status)
     _require_possible(tx, case, versions)
-    _enter(tx, case, str(last.get("reason")), None, said)
+    # the form begins with the note of the appointment, and what to bring is no reason to call it off
+    _enter(tx, case, str(last.get("reason")), None, None if text == last_note else text)
 
 
 def _lock(tx: Transaction, number: str, action: str) -> Case:
@@ -83,19 +91,23 @@ def _lock(tx: Transaction, number: str, action: str) -> Case:
     return case
 
 
-def _last_told(tx: Transaction, case: Case) -> dict[str, Any]:
-    """Return what the history says about the present suspension, with its appointment."""
-    told = [entry.details for entry in store.load_history(tx.session, case.number) if entry.event == CaseSuspended.type]
-    return (told[-1] if told else None) or {}
+def _last_told(tx: Transaction, case: Case) -> tuple[dict[str, Any], str | None]:
+    """Return what the history says about the present suspension, and the note of its appointment if it has one."""
+    history = store.load_history(tx.session, case.number) if case.status == states.SUSPENDED else []
+    entry = next((each for each in reversed(history) if each.event == CaseSuspended.type), None)
+    if entry is None:
+        return {}, None
+    return entry.details or {}, entry.note if case.appointment_on else None
 
 
-def _require_possible(tx: Transaction, case: Case, versions: Versions) -> None:
-    """Raise the error that the actor would get if they resumed the case. Only those who may resume a case may change
-    its appointment."""
+def _require_possible(tx: Transaction, case: Case, versions: Versions, details: Details = NO_DETAILS) -> None:
+    """Raise the error that the actor would get if they suspended the case, or resumed it. Only those who may resume a
+    case may change its appointment."""
     procedure = tx.item(case.item, case.item_version).procedure
+    action = "resume" if case.status == states.SUSPENDED else "suspend"
     with telling_changes(tx, versions):
         read = versions_read(tx, case, versions)
-        acting.act(case, tx.actor, "resume", at=tx.now, note=None, versions=read, procedure=procedure)
+        acting.act(case, tx.actor, action, at=tx.now, note=None, details=details, versions=read, procedure=procedure)
 
 
 def _enter(tx: Transaction, case: Case, reason: str, appointment: Appointment | None, note: str | None) -> None:

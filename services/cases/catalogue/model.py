@@ -159,6 +159,15 @@ class ServiceItem:
         """The validator of what an office grants with an approval."""
         return forms.validator(schema_of_granted(self.description))
 
+    def step_name(self, code: str) -> dict[str, str]:
+        """Return the name of a step. It is empty for the standard steps of an item that defines none."""
+        return next((step["name"] for step in self.description.get("steps", ()) if step["code"] == code), {})
+
+    def awaited_name(self, code: str | None, status: str) -> dict[str, str]:
+        """Return the name of the step that the applicant of such a case has to confirm, or an empty one."""
+        step = self.procedure.awaited(code, status)
+        return self.step_name(step.code) if step else {}
+
     def list_unanswered(self, form: Mapping[str, Any]) -> list[str]:
         """Return the questions of the form that the item's result needs and that have no answer.
 

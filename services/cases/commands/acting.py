@@ -17,7 +17,7 @@ from services.cases.declarations import commands as declaring
 from services.cases.documents import outstanding
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import fitting, sharing
-from services.cases.handling import leaving, own_acts, staff, timing, work_notices
+from services.cases.handling import awaited_steps, leaving, own_acts, staff, timing, work_notices
 from services.cases.opinions import commands as opinions
 from services.cases.prefilling import commands as prefilling
 from services.cases.reminders import commands as reminders
@@ -102,6 +102,9 @@ def _is_done(
     """Return whether the applicant has done this action already, with the same form."""
     if not own_acts.is_done(action, unread):
         return False
+    if action == "finish_step":
+        # if the case waits now, the step that was finished meanwhile is another one
+        return item.procedure.awaited(case.step, case.status) is None
     return form is None or bool(forms.as_filed(form, item.validator) == store.load_form(tx.session, case.number))
 
 
@@ -189,4 +192,5 @@ def _follow(tx: Transaction, item: ServiceItem, change: Change, action: str, sai
     if change.before and change.before.advisers:
         opinions.follow(tx, case)
     reminders.plan(tx, case, item)
+    awaited_steps.announce(tx, change.before, case, item.procedure)
     timing.schedule_next(tx, case)

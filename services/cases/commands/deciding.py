@@ -1,4 +1,4 @@
-"""Decides a case in one go: accepts it, finishes its steps, and approves or refuses it."""
+"""Decides a case in one go: accepts it, and approves or refuses it."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def decide_at_once(
     details: object = None,
     versions: Versions = None,
 ) -> dict[str, Any]:
-    """Accept a case, finish its steps, and approve or refuse it, all in one go.
+    """Accept a case, and approve or refuse it, in one go.
 
     `work.deciding.acts_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in
     the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details` with the
@@ -62,8 +62,8 @@ def decide_at_once(
     require_version(case, acts[0] if acts else deciding.DECISIONS[name], versions)
     if not acts:
         raise _refusal(tx, case, name, parts, procedure)
-    for act in acts[:-1]:
-        act_on_case(tx, number, act, details=details if act == "accept" else None, versions=ANY_VERSION)
+    if "accept" in acts:
+        act_on_case(tx, number, "accept", details=details, versions=ANY_VERSION)
     said = details if isinstance(details, dict) else {}
     # an empty `granted` says something, too
     of_decision = {name: said[name] for name in _OF_DECISION if said.get(name) is not None}

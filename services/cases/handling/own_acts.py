@@ -14,6 +14,7 @@ from contracts.events import (
     CaseEvidenceAnswered,
     CaseFormCorrected,
     CaseProvisionallyAccepted,
+    CaseStepFinished,
     CaseSupplied,
     CaseWithdrawn,
     CorrectionRequested,
@@ -33,6 +34,7 @@ _REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
 _DONE_BY: Final = {
     "correct": _ANSWERS,
     "supply": _ANSWERS,
+    "finish_step": (CaseStepFinished.type,),
     "withdraw": (CaseWithdrawn.type,),
     CORRECT_BY_EVIDENCE: (CaseFormCorrected.type,),
 }
@@ -42,6 +44,7 @@ correction or a supply, so each stands for both."""
 _OUTDATED_BY: Final = {
     "correct": (*_REQUESTS, *_ANSWERS, CaseFormCorrected.type),
     "supply": (*_REQUESTS, *_ANSWERS, CaseFormCorrected.type),
+    "finish_step": (CaseStepFinished.type,),
     "withdraw": (),
     CORRECT_BY_EVIDENCE: (*_ANSWERS, CaseFormCorrected.type, CaseEvidenceAnswered.type),
 }

@@ -30,6 +30,7 @@ _NEXT: Final = " UNION ALL ".join(
     f"(SELECT number, due_on, sequence FROM cases WHERE {whose} AND status IN ({_OPEN})"  # noqa: S608
     " AND (due_on, number) > (:due_on, :number) AND number <> :number AND clock_from IS NOT NULL"
     f" AND (assignee IS NULL OR assignee = :me) AND {cases.NOT_OWN}"
+    " AND (advisers IS NULL OR :adviser = ANY (string_to_array(advisers, ' ')))"
     " AND NOT EXISTS (SELECT FROM case_reservations AS kept WHERE kept.number = cases.number"
     " AND kept.sequence = cases.sequence AND kept.officer <> :me AND kept.until > :now)"
     f" AND {in_area()} ORDER BY due_on, number LIMIT 1)"
@@ -62,7 +63,7 @@ def get_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | 
     `after` is the number of the current case. The next one follows it in the order of the time limits, and no colleague
     works on it or has reserved it. After the last case comes the first one again. The first one is also returned if
     `after` is not one of the department's cases. With `is_first` it is always returned, because an action may have
-    moved the current case far down the list.
+    moved the current case far down the list. Cases that wait for the opinion of somebody else are left out.
     """
     return _from_there_or_the_top(tx, after, is_first, _get)
 
@@ -106,4 +107,5 @@ def _take(tx: Transaction, due_on: date, number: str) -> str | None:
 
 def _values(tx: Transaction, due_on: date, number: str) -> dict[str, Any]:
     who = {"department": tx.actor.department, "me": tx.actor.subject, "area": area_of(tx.actor)}
+    who["adviser"] = people.party_of(str(tx.actor.department), tx.actor.subject)
     return {**who, "represents": list(tx.actor.represents), "now": tx.now, "due_on": due_on, "number": number}

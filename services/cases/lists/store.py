@@ -24,7 +24,7 @@ from services.cases.lists.wanted import FILED, TURN, Wanted
 from services.cases.mending import found
 from services.cases.work.case import Case
 from services.cases.work.clock import DUE_SOON, OVERDUE
-from services.cases.work.states import ENDED, OPEN
+from services.cases.work.states import AWAITS_APPLICANT, ENDED, OPEN
 
 MOST_NOTES: Final = 200
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
@@ -35,7 +35,10 @@ def _listed(words: Sequence[str]) -> str:
 
 
 _OPEN: Final = f"status IN ({_listed(OPEN)})"
+IN_APPLICANTS_STEP: Final = "in-applicants-step"
+"""A state by which only worklists filter."""
 _STATES: Final = {
+    IN_APPLICANTS_STEP: AWAITS_APPLICANT,
     "open": _OPEN,
     "ended": f"status IN ({_listed(ENDED)})",
     "approved": "status = 'closed' AND decision = 'approved'",
@@ -185,7 +188,7 @@ def _turns(wanted: Wanted, after: str | None) -> list[tuple[int, list[str]]]:
     left_out = turns.COLLEAGUES if wanted.assigned in ("me", "nobody") else None
     return [
         (turn, [condition, *(behind if turn == first else ())])
-        for turn, condition in enumerate(turns.CONDITIONS)
+        for turn, condition in turns.CONDITIONS
         if turn >= first and turn != left_out
     ]
 

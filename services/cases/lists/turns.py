@@ -12,7 +12,7 @@ from datetime import date
 from typing import Final, NamedTuple
 
 from services.cases.work.case import Case
-from services.cases.work.states import OPEN, RUNNING
+from services.cases.work.states import AWAITS_APPLICANT, OPEN, RUNNING
 
 TODAY, MINE, COLLEAGUES, WAITING = range(4)
 
@@ -22,22 +22,24 @@ def _status_in(statuses: Iterable[str]) -> str:
     return f"status IN ({listed})"
 
 
-_GOES_ON: Final = _status_in(RUNNING)
+_GOES_ON: Final = f"{_status_in(RUNNING)} AND (clock_from IS NOT NULL OR due_on IS NULL)"
 _WAITS: Final = _status_in([status for status in OPEN if status not in RUNNING])
 _FOR_ME: Final = "(assignee IS NULL OR assignee = :me)"
 # only suspended cases have an appointment. An officer has to resume the case after it, so it stays here until then.
 # `IS NOT NULL` tells PostgreSQL that there are few, so that it reads their index
 _APPOINTED: Final = f"appointment_on IS NOT NULL AND appointment_on <= :today AND {_FOR_ME}"
 CONDITIONS: Final = (
-    _APPOINTED,
-    f"{_GOES_ON} AND {_FOR_ME}",
-    f"{_GOES_ON} AND assignee <> :me",
+    (TODAY, _APPOINTED),
+    (MINE, f"{_GOES_ON} AND {_FOR_ME}"),
+    (COLLEAGUES, f"{_GOES_ON} AND assignee <> :me"),
     # the indexes of open cases do not have the appointments, and there are few
-    f"{_WAITS} AND number NOT IN (SELECT number FROM cases WHERE {_APPOINTED})",  # noqa: S608 - the text is our own
+    (WAITING, f"{_WAITS} AND number NOT IN (SELECT number FROM cases WHERE {_APPOINTED})"),  # noqa: S608 - our own text
+    # these are in another index than the others that wait
+    (WAITING, AWAITS_APPLICANT),
 )
-"""The SQL condition for the cases of each group."""
+"""The groups, each with an SQL condition for its cases."""
 OF_CASE: Final = (
-    f"CASE WHEN {_APPOINTED} THEN {TODAY} WHEN {_WAITS} THEN {WAITING}"
+    f"CASE WHEN {_APPOINTED} THEN {TODAY} WHEN {_WAITS} OR {AWAITS_APPLICANT} THEN {WAITING}"
     f" WHEN assignee <> :me THEN {COLLEAGUES} ELSE {MINE} END"
 )
 """The SQL expression for the group of a case."""
@@ -79,6 +81,6 @@ def turn_of(case: Case, me: str, today: date) -> int:
     is_for_me = case.assignee in (None, me)
     if is_for_me and case.appointment_on and case.appointment_on <= today:
         return TODAY
-    if case.status not in RUNNING:
+    if case.status not in RUNNING or case.awaits_applicant:
         return WAITING
     return MINE if is_for_me else COLLEAGUES

@@ -49,7 +49,7 @@ _COUNTED: Final = {
     FREE: "assignee IS NULL",
     # `due_on` limits the search to the beginning of the index, where the overdue cases are
     PASSED: f"due_on <= :today AND due_stage >= {OVERDUE} AND clock_from IS NOT NULL",
-    WAITING: f"status IN ({_AWAITING})",
+    WAITING: f"(status IN ({_AWAITING}) OR {states.AWAITS_APPLICANT})",
     ESCALATED: "due_on <= :today AND due_stage >= :escalated AND clock_from IS NOT NULL",
 }
 
@@ -106,7 +106,7 @@ def list_work(
     (`lists.turns`).
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
-    applicant's answer, and `escalated` those that were escalated to the supervisors. These are in the order of their
+    applicant, and `escalated` those that were escalated to the supervisors. These are in the order of their
     time limits. `to-check` has approved cases with unchecked declarations (`services.cases.declarations`), and
     `to-confirm` those for which an officer waits for a colleague (`services.cases.taking_back`). `opinions` has the
     cases on which the actor is asked for an opinion (`services.cases.opinions`). `done` is what the actor has done
@@ -217,7 +217,7 @@ def _wanted(tx: Transaction, shown: str, assigned: str | None) -> Wanted:
         handler=tx.actor.department,
         assigned=assigned_to.get(shown),
         assignee=assigned,
-        status=states.AWAITING if shown == WAITING else (),
+        status=(*states.AWAITING, store.IN_APPLICANTS_STEP) if shown == WAITING else (),
         stage=stages.get(shown),
         # cases of the same kind, whoever has them
         sort=LIMIT if shown in (*stages, WAITING) else TURN,

@@ -89,6 +89,8 @@ class _Walk:
     def awaited(self) -> tuple[str, str]:
         if self.pause is not None:
             return self.pause, ""
+        if self.step is not None and self.procedure.waits(self.step):
+            return _NOBODY, ""
         if self.registers:
             return REGISTER, next(iter(self.registers.values()))
         return (STAFF, "") if self.handler == self.department else (DEPARTMENT, self.handler)
@@ -154,7 +156,7 @@ def _step(walk: _Walk, event: str, details: Mapping[str, Any]) -> None:
     elif event == CaseReopened.type:
         walk.reopen()
     elif event == CaseSubmitted.type:
-        walk.enter(procedure.acceptance)
+        walk.enter(procedure.first)
     elif event in (CaseAccepted.type, CaseProvisionallyAccepted.type):
         walk.enter(procedure.after_acceptance)
     elif event == CaseStepFinished.type and details.get("next_step") in procedure.steps:

@@ -14,9 +14,9 @@ from typing import Any, Final
 from chassis import outbox, schedule
 from chassis.schedule import Due
 from chassis.working_days import add_days, day_of, end_of
-from contracts.actors import SYSTEM, Actor
+from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from contracts.events import OpinionGiven, OpinionMissed, OpinionWanted, WorkNotice
+from contracts.events import OpinionEnded, OpinionGiven, OpinionMissed, OpinionWanted, WorkNotice
 from services.cases import changing, forms
 from services.cases import store as cases
 from services.cases.handling import staff
@@ -34,6 +34,7 @@ from services.cases.opinions.domain import (
 from services.cases.transaction import Transaction
 from services.cases.work import people, states
 from services.cases.work.case import Case, Change
+from services.cases.work.clock import answer_day
 
 ASK: Final = "ask_for_opinion"
 GIVE: Final = "give_opinion"
@@ -101,12 +102,13 @@ def _last_day(tx: Transaction, case: Case, until: object) -> date:
     """Return the last day for an answer. If the given day is a day off, it is the next working day."""
     if not forms.is_day(until):
         raise InvalidInput([forms.fault("/until", "format" if until else "required", "date" if until else True)])
-    day, today = date.fromisoformat(str(until)), day_of(tx.now)
-    if day <= today:
+    day, today, calendar = date.fromisoformat(str(until)), day_of(tx.now), tx.calendars.of(case.region)
+    # an opinion can only be due today if the case is
+    if day < today or (day == today and today not in (case.due_on, answer_day(case, calendar, tx.now))):
         raise InvalidInput([forms.fault("/until", "future", True)])
     if day > today + timedelta(days=FURTHEST_DAYS):
         raise InvalidInput([forms.fault("/until", "withinDays", FURTHEST_DAYS)])
-    return add_days(tx.calendars.of(case.region), day, 0)
+    return add_days(calendar, day, 0)
 
 
 def give(tx: Transaction, number: str, opinion: str, answer: object, name: str | None = None) -> None:
@@ -129,6 +131,9 @@ def give(tx: Transaction, number: str, opinion: str, answer: object, name: str |
         raise ActionNotAllowed(GIVE, found.outcome)
     store.end(tx.session, found, GIVEN, tx.now, tx.actor.hand, said)
     _let_read(tx, case, _open(tx, case))
+    if found.officer is None:
+        # the other officers of the department need not answer any more
+        _tell_adviser(tx, case, found)
     _tell_of_end(tx, OpinionGiven, case, found)
 
 
@@ -142,6 +147,7 @@ def end(tx: Transaction, number: str, opinion: str) -> None:
     if found.outcome is None:
         store.end(tx.session, found, ENDED, tx.now, tx.actor.hand, None)
         _let_read(tx, case, _open(tx, case))
+        _tell_adviser(tx, case, found)
 
 
 def is_for(actor: Actor, case: Case, opinion: Opinion) -> bool:
@@ -172,13 +178,15 @@ def pass_day(tx: Transaction, due: Due) -> None:
         return
     store.end(tx.session, found, MISSED, tx.now, None, None)
     _let_read(tx, case, _open(tx, case))
+    _tell_adviser(tx, case, found)
     _tell_of_end(tx, OpinionMissed, case, found)
 
 
 def follow(tx: Transaction, case: Case) -> None:
     """End the open questions of a case that has ended. The case must be locked."""
     if case.status in states.ENDED:
-        store.end_all(tx.session, case.number, tx.now)
+        for opinion in store.end_all(tx.session, case.number, tx.now):
+            _tell_adviser(tx, case, opinion)
 
 
 def _lock(tx: Transaction, number: str) -> Case:
@@ -209,6 +217,12 @@ def _let_read(tx: Transaction, case: Case, opinions: list[Opinion]) -> None:
         cases.save_change(tx.session, Change(replace(case, advisers=advisers), (), tx.actor))
 
 
+def _tell_adviser(tx: Transaction, case: Case, opinion: Opinion) -> None:
+    """Notify whoever was asked that the question has ended, unless they have ended it themselves."""
+    if opinion.officer != tx.actor.hand:
+        _tell(tx, OpinionEnded, case, opinion.department, opinion.officer)
+
+
 def _tell_of_end(tx: Transaction, event: type[WorkNotice], case: Case, opinion: Opinion) -> None:
     """Tell the officer who has the case now, because they decide it. If nobody has it, tell whoever has asked."""
     if case.officer is None:
@@ -220,5 +234,5 @@ def _tell_of_end(tx: Transaction, event: type[WorkNotice], case: Case, opinion: 
 def _tell(tx: Transaction, event: type[WorkNotice], case: Case, department: str, account: str | None) -> None:
     about: dict[str, Any] = {"number": case.number, "item": case.item, "region": case.region}
     notice = event(notice=str(uuid.uuid4()), department=department, account=account or "-", **about)
-    actor = tx.actor if tx.actor == SYSTEM else tx.actor.as_staff(states.OFFICER)
+    actor = tx.actor.as_staff(states.OFFICER) if people.is_staff(tx.actor) else changing.as_platform(tx.actor)
     outbox.add(tx.session, notice, sequence=1, actor=actor)

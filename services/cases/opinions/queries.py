@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from chassis.paging import decode, page, require_limit
-from chassis.working_days import add_days, day_of
+from chassis.working_days import Calendar, add_days, day_of
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from contracts.regions import area_of
@@ -21,6 +21,7 @@ from services.cases.transaction import Transaction
 from services.cases.views import case_view, time_view
 from services.cases.work import people, states
 from services.cases.work.case import Case
+from services.cases.work.clock import answer_day
 
 
 def get_asking(tx: Transaction, number: str) -> dict[str, Any]:
@@ -37,8 +38,18 @@ def get_asking(tx: Transaction, number: str) -> dict[str, Any]:
         "case": case_view(case, tx.catalogue),
         "colleagues": known.colleagues,
         "departments": known.departments,
-        "until": add_days(calendar, day_of(tx.now), USUAL_DAYS).isoformat(),
+        "until": _usual_day(case, calendar, tx.now).isoformat(),
     }
+
+
+def _usual_day(case: Case, calendar: Calendar, now: datetime) -> date:
+    """Return the last day for an opinion that the page offers. It is not after the last day of the case. If that is
+    over, it is the next working day."""
+    today, last = day_of(now), answer_day(case, calendar, now)
+    usual = add_days(calendar, today, USUAL_DAYS)
+    if last is None:
+        return usual
+    return min(usual, last) if last >= today else add_days(calendar, today, 1)
 
 
 def list_for(tx: Transaction, case: Case) -> list[Opinion]:

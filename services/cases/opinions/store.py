@@ -35,7 +35,8 @@ _END = text(
     " WHERE id = CAST(:id AS uuid)"
 )
 _END_ALL = text(
-    f"UPDATE opinions SET outcome = '{ENDED}', ended_at = :now WHERE number = :number AND ended_at IS NULL"  # noqa: S608
+    f"UPDATE opinions AS opinion SET outcome = '{ENDED}', ended_at = :now"  # noqa: S608
+    f" WHERE number = :number AND ended_at IS NULL RETURNING {_COLUMNS}"
 )
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
 FOR_ME: Final = f"""
@@ -69,9 +70,9 @@ def end(session: Session, opinion: Opinion, outcome: str, now: datetime, by: str
     session.execute(_END, values)
 
 
-def end_all(session: Session, number: str, now: datetime) -> None:
-    """End the open questions of a case, because the case has ended."""
-    session.execute(_END_ALL, {"number": number, "now": now})
+def end_all(session: Session, number: str, now: datetime) -> list[Opinion]:
+    """End the open questions of a case, because the case has ended, and return them."""
+    return [Opinion(*row) for row in session.execute(_END_ALL, {"number": number, "now": now})]
 
 
 def list_waiting(

@@ -15,7 +15,7 @@ from services.cases.overview.store import Row
 from services.cases.progress import store as progress
 from services.cases.repeats.queries import find_repeated
 from services.cases.transaction import Transaction
-from services.cases.views import promise_view
+from services.cases.views import due_view, promise_view
 from services.cases.work import allowing, people, states
 from services.cases.work.case import Case
 from services.cases.work.requests import requests_in
@@ -47,6 +47,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     - `next` is a step that the clerk may do in their own name. The action itself checks that again.
     - `papers` are the documents that the clerk needs for the step.
     - `can_print` says that a result may have to be printed before it is handed over.
+    - `step` names a step of the person that the clerk can confirm for them, in the version `sequence` of the case.
     - `repeats` are other cases with the same answers, if the next step is to accept the case.
 
     Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
@@ -62,7 +63,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
         *({**each, "next": GO_ON} for each in begun(tx, found)),
     ]
     entries = [{"named": named.get(each.get("number"))} | each for each in entries]
-    return sorted(entries, key=lambda each: _ORDER.index(each["next"]))
+    return sorted(entries, key=lambda each: _ORDER.index(TAKE if "step" in each else each["next"]))
 
 
 def _results(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
@@ -80,6 +81,11 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
     requests = progress.list_requests(tx.session, [case.number for case in cases])
     for case in cases:
         item = tx.item(case.item, case.item_version)
+        if case.awaits_applicant:
+            # gateways of the previous release do not know `step`, and offer nothing
+            step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
+            yield _entry(tx, case, WAIT) | step | {"due": due_view(case)}
+            continue
         asked = requests_in(requests.get(case.number, ()))
         named = asked[-1].named if asked else ()
         papers = asked[-1].documents if asked else []

@@ -130,6 +130,12 @@ def _awaited(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     requests = progress.list_requests(tx.session, [case.number for case, _ in cases])
     for case, named in cases:
         item = tx.item(case.item, case.item_version)
+        if case.awaits_applicant:
+            # gateways of the previous release do not know `step`, and show its name as the thing that is missing
+            step = item.awaited_name(case.step, case.status)
+            about = {"number": case.number, "named": named, "missing": [step], "step": step}
+            yield _entry(domain.CORRECT, tx.catalogue, case.item, None, **about)
+            continue
         kind = domain.CORRECT if case.status == states.CORRECTION_REQUESTED else domain.SUPPLY
         on = case.answer_by.isoformat() if case.answer_by else None
         missing = missing_names(case, item.description, requests.get(case.number, []))

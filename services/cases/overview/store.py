@@ -18,7 +18,7 @@ from services.cases.drafts.store import FILED_AS
 from services.cases.named import named
 from services.cases.overview.domain import Taken
 from services.cases.work.case import Case
-from services.cases.work.states import AWAITING, ENDED, OPEN
+from services.cases.work.states import AWAITING, AWAITS_APPLICANT, ENDED, OPEN
 
 Row = Mapping[str, Any]
 
@@ -34,17 +34,18 @@ def _listed(words: Sequence[str]) -> str:
 
 
 _IS_OPEN: Final = f"status IN ({_listed(OPEN)})"
+_IS_AWAITED: Final = f"(status IN ({_listed(AWAITING)}) OR {AWAITS_APPLICANT})"
 # an agent with a mandate only sees the item or the case that the mandate covers
 _MINE: Final = (
     "applicant = :applicant AND (CAST(:item AS text) IS NULL OR item = :item)"
     " AND (CAST(:number AS text) IS NULL OR number = :number)"
 )
 _AWAITED: Final = f"""
-    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND status IN ({_listed(AWAITING)})
+    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {_IS_AWAITED}
     ORDER BY answer_by, number LIMIT :most_waiting
 """  # noqa: S608
 _UNDER_WAY: Final = f"""
-    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND status NOT IN ({_listed(AWAITING)})
+    SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {_IS_AWAITED}
     ORDER BY due_on, number DESC LIMIT :most_under_way
 """  # noqa: S608
 _DONE: Final = f"""

@@ -39,7 +39,7 @@ def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promise
         "updated_at": time_view(case.updated_at),
         "due": promised,
         "answer_by": case.answer_by.isoformat() if case.answer_by else None,
-        "awaited": _awaited(case),
+        "awaited": _awaited(case, item),
         "missing": missing_names(case, item.description, entries),
         "history": [
             {"at": time_view(entry.at), "event": entry.event}
@@ -90,8 +90,8 @@ def standing_view(
 
     `requests` are the entries of the history in which staff asked for something. `valid_until` is the last day of the
     case's certificate, and `answer_on` the day by which the applicant can expect an answer. `appointment` has the words
-    that the office wrote for the applicant. Messages to staff are only sent while `assignee` or `handled_by` still has
-    the case.
+    that the office wrote for the applicant. `step` names the step that they have to confirm. Messages to staff are only
+    sent while `assignee` or `handled_by` still has the case.
     """
     return {
         "status": case.status,
@@ -106,6 +106,7 @@ def standing_view(
         "assignee": case.officer,
         "handled_by": case.handled_by,
         "appointment": appointment,
+        "step": item.awaited_name(case.step, case.status),
     }
 
 
@@ -118,10 +119,11 @@ def lateness_view(case: Case, calendar: Calendar, now: datetime, officers: Mappi
     return {"late_days": late_days, "officer": officers.get(case.assignee, "") if case.assignee else None}
 
 
-def _awaited(case: Case) -> str:
+def _awaited(case: Case, item: ServiceItem) -> str:
     if case.status in ENDED:
         return "nobody"
-    return "applicant" if case.status in AWAITING else "department"
+    is_applicants = case.status in AWAITING or item.procedure.awaited(case.step, case.status)
+    return "applicant" if is_applicants else "department"
 
 
 _ONLY_TO_SUBMIT: Final = {

@@ -7,6 +7,7 @@ from chassis.schedule import Due
 from chassis.timer import on_due
 from services.cases.attachments import domain as attachments
 from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.handling import awaited_steps
 from services.cases.reminders import commands
 from services.cases.results.issuing import RENEWAL
 
@@ -25,6 +26,10 @@ class ReminderEntrypoints(CasesBase):
     @on_due(commands.APPOINTMENT)
     def on_appointment_near(self, session: Session, due: Due) -> None:
         commands.remind_of_appointment(self.within(session), due)
+
+    @on_due(awaited_steps.STEP)
+    def on_step_due(self, session: Session, due: Due) -> None:
+        awaited_steps.notify(self.within(session), due)
 
     @on_due(attachments.UNSENT)
     def on_unsent_due(self, session: Session, due: Due) -> None:

@@ -128,7 +128,7 @@ def _filed(former: FormerCase, now: datetime) -> Case:
 
 
 def _accepted(case: Case, former: FormerCase, procedure: Procedure, calendar: Calendar) -> Case:
-    step, at = procedure.after_acceptance, former.accepted_at or former.submitted_at
+    step, at = procedure.in_progress, former.accepted_at or former.submitted_at
     case = replace(
         case, status=states.ACCEPTED, step=step.code, handler=handler_of(case, procedure.department_of(step))
     )

@@ -18,6 +18,7 @@ from services.cases.work import clock, states
 from services.cases.work.allowing import (
     Versions,
     is_allowed,
+    is_applicants,
     refusal_by_state,
     require_nothing_new,
     require_person,
@@ -64,7 +65,8 @@ def act(
     """
     procedure = (procedure or standard(case.department)).at(case.department)
     parts = require_person(actor, case, name)
-    require_version(case, name, versions)
+    if versions is not None or not is_applicants(parts):
+        require_version(case, name, versions)
     refusal = refusal_by_state(actor, case, name, parts, procedure, named)
     if refusal is not None:
         raise refusal
@@ -124,6 +126,12 @@ def begun(case: Case, procedure: Procedure, calendar: Calendar = WEEKDAYS) -> Ca
     handler = handler_of(case, procedure.department_of(step))
     fields = clock.started(case, step, procedure, calendar, case.submitted_at)
     return replace(case, step=step.code, handler=handler, assignee=None if handler else case.system, **fields)
+
+
+def in_first_step(case: Case, procedure: Procedure) -> Case:
+    """Return a case that has `begun` here. If a step of the applicant comes before the acceptance, it waits there."""
+    step = procedure.first
+    return replace(case, step=step.code, clock_from=None) if procedure.waits(step) else case
 
 
 def _was_closed(case: Case) -> bool:

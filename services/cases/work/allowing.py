@@ -73,6 +73,8 @@ def refusal_by_state(
     requested again.
     """
     action, step = ACTIONS[name], procedure.step(case.step, case.status)
+    if action.of_step and is_applicants(parts) and not procedure.waits(step):
+        return NotPermitted(name)
     if (case.status, name) not in TRANSITIONS or not _CONDITIONS.get(name, _always)(case, actor, procedure):
         return ActionNotAllowed(name, case.status)
     if parts == [CLERK] and not _is_at_its_counter(case, actor, name):
@@ -81,9 +83,14 @@ def refusal_by_state(
         return ActionNotAllowed(name, case.status)
     if name == "request_correction" and case.asked_at is not None and not named:
         return CorrectionAlreadyRequested(case.number)
-    if action.is_work and {CITIZEN, PARTNER}.isdisjoint(parts) and not _is_free_for(actor, case, parts):
+    if action.is_work and not is_applicants(parts) and not _is_free_for(actor, case, parts):
         return NotPermitted(name)
     return None
+
+
+def is_applicants(parts: Sequence[str]) -> bool:
+    """Return whether an actor with these roles is the applicant, or the partner that has filed the case."""
+    return not {CITIZEN, PARTNER}.isdisjoint(parts)
 
 
 def _is_free_for(actor: Actor, case: Case, parts: Sequence[str]) -> bool:
@@ -166,6 +173,12 @@ def _is_passed_on(case: Case, actor: Actor, procedure: Procedure) -> bool:
     return case.handled_by != own
 
 
+def _can_refuse(case: Case, actor: Actor, procedure: Procedure) -> bool:
+    """Return whether the case can be refused in its step. The competent department can refuse in each one, so that
+    nobody has to finish steps that a failed check has made pointless."""
+    return case.handler is None or procedure.decides(procedure.step(case.step, case.status))
+
+
 def _can_delegate(case: Case, actor: Actor, procedure: Procedure) -> bool:
     return bool(takers(case, procedure))
 
@@ -217,6 +230,7 @@ def _can_deliver(case: Case, actor: Actor, procedure: Procedure) -> bool:
 _CONDITIONS: Final[Mapping[str, Callable[[Case, Actor, Procedure], bool]]] = {
     "claim": _can_claim,
     "release": _can_release,
+    "refuse": _can_refuse,
     "delegate": _can_delegate,
     "hand_back": _is_passed_on,
     "deliver": _can_deliver,

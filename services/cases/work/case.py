@@ -9,7 +9,7 @@ from typing import Any
 
 from contracts.actors import Actor
 from contracts.events import CaseEvent
-from services.cases.work.states import SUBMITTED
+from services.cases.work.states import RUNNING, SUBMITTED
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,6 +93,12 @@ class Case:
     def is_with_system(self) -> bool:
         """Return whether a department's own case system works on the case now, and no officer."""
         return self.system is not None and self.assignee == self.system
+
+    @property
+    def awaits_applicant(self) -> bool:
+        """Return whether the clock has stopped for a step of the applicant. Lists use this, because they do not read
+        the procedures of their cases."""
+        return self.status in RUNNING and self.clock_from is None and self.due_on is not None
 
     @property
     def officer(self) -> str | None:

@@ -162,19 +162,20 @@ def _answer_by(case: Case, told: date, calendar: Calendar) -> date:
 
 
 def followed(before: Case, after: Case, procedure: Procedure, calendar: Calendar, at: datetime) -> dict[str, Any]:
-    """Return the clock fields that change because the status of the case has changed. Other changes do not affect the
-    clock.
+    """Return the clock fields that change because the case has another status, or has entered or left a step of the
+    applicant. Other changes do not affect the clock.
 
     Nothing can be approved before a provisional acceptance is complete, so the clock for the decision starts only then.
     """
+    runs = after.status in RUNNING and procedure.awaited(after.step, after.status) is None
     is_taken_up = before.status == SUBMITTED and after.status in (ACCEPTED, PROVISIONALLY_ACCEPTED)
     is_anew = after.status in RUNNING and before.status not in (*RUNNING, CORRECTION_REQUESTED, SUSPENDED)
     if is_taken_up or is_anew:
-        fields = started(after, procedure.step(after.step, after.status), procedure, calendar, at)
-        return fields if after.status in RUNNING else fields | {"clock_from": None}
-    if before.clock_from is not None and after.status not in RUNNING:
+        fields = started(after, procedure.acceptance, procedure, calendar, at)
+        return fields if runs else fields | {"clock_from": None}
+    if before.clock_from is not None and not runs:
         return stopped(before, procedure, calendar, at)
-    if before.status not in RUNNING and after.status in RUNNING:
+    if runs and (before.status not in RUNNING or before.clock_from is None):
         return resumed(after, procedure, calendar, at)
     return {}
 

@@ -138,7 +138,9 @@ def _delivered(situation: Situation, moved: Case) -> dict[str, Any]:
 
 def _reopened(situation: Situation, moved: Case) -> dict[str, Any]:
     procedure = situation.procedure
-    step = procedure.acceptance if moved.status == states.SUBMITTED else procedure.step(moved.step, moved.status)
+    step = procedure.step(moved.step, moved.status)
+    if moved.status == states.SUBMITTED and not procedure.precedes_acceptance(step):
+        step = procedure.acceptance
     again: dict[str, Any] = {"delivered_by": None, "reopened_at": situation.at}
     if situation.case.decision == "approved":
         # a new round of correction begins: the review may have found something that nobody had asked for
@@ -205,7 +207,7 @@ def _own_department(situation: Situation) -> str:
 
 
 def _next_step(situation: Situation) -> str:
-    return situation.details.to or situation.procedure.onward(situation.step)[0].code
+    return situation.details.to or (situation.procedure.usual_after(situation.step) or situation.step).code
 
 
 def _last_day(situation: Situation, days: int) -> dict[str, Any]:

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Mapping
-from datetime import date
+from datetime import datetime, time
 from typing import Final
 
-from chassis.working_days import day_of
+from chassis.working_days import LOCAL, day_of
 from contracts.correction_reasons import OTHER
 from contracts.errors import Fault
 from services.cases.work import states
-from services.cases.work.allowing import takers
+from services.cases.work.allowing import is_applicants, takers
+from services.cases.work.people import parts_in_acts
 from services.cases.work.situation import Details, Situation
 from services.cases.work.states import CITIZEN, COUNTER
 
@@ -93,25 +94,33 @@ def _until_faults(situation: Situation) -> list[Fault]:
 
 def _reason_faults(situation: Situation) -> list[Fault]:
     faults = _one_of(situation.details.reason, "/reason", states.SUSPENSION_REASONS, is_needed=True)
-    return faults + appointment_faults(situation.details, day_of(situation.at))
+    return faults + appointment_faults(situation.details, situation.at)
 
 
-def appointment_faults(details: Details, today: date) -> list[Fault]:
-    """Check the appointment for which a case is suspended, if there is one. It may be today."""
+def appointment_faults(details: Details, now: datetime) -> list[Fault]:
+    """Check the appointment for which a case is suspended, if there is one. It may be later today."""
     if details.appointment is None:
         return []
     faults = _one_of(details.reason, "/reason", states.APPOINTMENTS, is_needed=True)
-    days = (details.appointment.on - today).days
+    on, hour = details.appointment.on, details.appointment.time
+    days = (on - day_of(now)).days
     if days < 0:
         faults.append(Fault(pointer="/appointment/on", rule="notPast", value=True))
     elif days > MAX_ANSWER_DAYS:
         faults.append(Fault(pointer="/appointment/on", rule="withinDays", value=MAX_ANSWER_DAYS))
+    elif hour and datetime.combine(on, time.fromisoformat(hour), LOCAL) < now.replace(second=0, microsecond=0):
+        faults.append(Fault(pointer="/appointment/time", rule="notPastTime", value=True))
     return faults
 
 
 def _step_faults(situation: Situation) -> list[Fault]:
-    onward = [each.code for each in situation.procedure.onward(situation.step)]
-    return _one_of(situation.details.to, "/to", onward, is_needed=len(onward) > 1)
+    """Check the next step. Staff have to choose between several of their own, and applicants cannot choose."""
+    procedure, step = situation.procedure, situation.step
+    onward = procedure.onward(step)
+    if is_applicants(parts_in_acts(situation.actor, situation.case)):
+        onward = [each for each in onward if each is procedure.usual_after(step)]
+    has_choice = len([each for each in onward if each.is_staffs] or onward) > 1
+    return _one_of(situation.details.to, "/to", [each.code for each in onward], is_needed=has_choice)
 
 
 def _department_faults(situation: Situation) -> list[Fault]:

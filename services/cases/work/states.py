@@ -50,8 +50,12 @@ STATUSES: Final = OPEN + ENDED
 RUNNING: Final = (SUBMITTED, ACCEPTED)
 """The statuses in which the clock runs.
 
-It stops while a case waits for the applicant, or for something that the law excludes from the limit.
+It stops while a case waits for the applicant, or for something that the law excludes from the limit. In a step of the
+applicant it stops although the status stays (`Case.awaits_applicant`).
 """
+
+AWAITS_APPLICANT: Final = f"(status IN ('{SUBMITTED}', '{ACCEPTED}') AND clock_from IS NULL AND due_on IS NOT NULL)"
+"""The SQL condition for `Case.awaits_applicant`."""
 
 AWAITING: Final = (CORRECTION_REQUESTED, PROVISIONALLY_ACCEPTED)
 """The statuses in which the applicant has a time limit. When it passes, the case lapses."""
@@ -127,7 +131,9 @@ ACTIONS: Final[dict[str, Action]] = {
         by=(OFFICER,), events=(CaseSuspended,), of_step=True, needs_note=True, details=("reason", "appointment")
     ),
     "resume": Action(by=(OFFICER,), events=(CaseResumed,)),
-    "finish_step": Action(by=STAFF, events=(CaseStepFinished,), of_step=True, needs_version=True, details=("to",)),
+    "finish_step": Action(
+        by=(*STAFF, CITIZEN, PARTNER), events=(CaseStepFinished,), of_step=True, needs_version=True, details=("to",)
+    ),
     "approve": Action(by=(OFFICER,), events=(CaseApproved, CaseClosed), of_step=True, decision="approved"),
     "refuse": Action(
         by=(OFFICER,), events=(CaseRefused, CaseClosed), of_step=True, needs_note=True, decision="refused"
@@ -175,6 +181,7 @@ TRANSITIONS: Final[dict[tuple[str, str], str]] = {
     (SUBMITTED, "accept_provisionally"): PROVISIONALLY_ACCEPTED,
     (SUBMITTED, "not_accept"): NOT_ACCEPTED,
     (SUBMITTED, "request_correction"): CORRECTION_REQUESTED,
+    (SUBMITTED, "finish_step"): SAME,
     (SUBMITTED, "delegate"): SAME,
     (SUBMITTED, "hand_back"): SAME,
     (ACCEPTED, "request_correction"): CORRECTION_REQUESTED,

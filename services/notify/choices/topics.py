@@ -71,8 +71,8 @@ OF_CASES: Final = {
     "rating.invited": RATING,
     "rating.reminded": RATING,
 }
-"""The events of a case about which the applicant gets a message, with their topics. There is no message about steps,
-assignees, and time limits that do not change: these are only shown on the page of the case."""
+"""The events of a case about which the applicant gets a message, with their topics. There is no message about steps of
+staff, assignees, and time limits that do not change: these are only shown on the page of the case."""
 
 APPOINTMENT_MADE: Final = "case.appointment-made"
 APPOINTMENT_MOVED: Final = "case.appointment-moved"
@@ -90,7 +90,9 @@ approval, or an earlier certificate is valid again."""
 _REVOKED: Final = ("case.result-revoked", REVOKED_RESTORED)
 
 APPOINTMENT_NEAR: Final = "reminder.appointment"
+STEP_DUE: Final = "reminder.step-due"
 REMINDERS: Final = {
+    STEP_DUE: ACTION,
     "reminder.answer-due": ACTION,
     APPOINTMENT_NEAR: ACTION,
     "reminder.result-waiting": ACTION,
@@ -155,6 +157,8 @@ TO_STAFF: Final = {
     "work.opinion-wanted-department": WORK,
     "work.opinion-given": WORK,
     "work.opinion-missed": WORK,
+    "work.opinion-ended": WORK,
+    "work.opinion-ended-department": WORK,
     "work.appointment-off": WORK,
     "work.appointment-off-department": WORK,
 }
@@ -250,6 +254,7 @@ STILL_TRUE: Mapping[str, tuple[str, ...]] = {
     REOPENED_RESTORED: (*_OPEN, "refused", "withdrawn", "lapsed"),
     "work.delivery-undone": _DECIDED,
     "reminder.answer-due": ("correction_requested", "provisionally_accepted"),
+    STEP_DUE: (*_IN_HAND, "provisionally_accepted"),
     "reminder.result-waiting": _DECIDED,
     "reminder.certificate-ending": _DECIDED,
     "rating.invited": ("closed",),
@@ -278,6 +283,7 @@ ENDED_BY: Mapping[str, tuple[str, ...]] = {
         "reminder.answer-due": ("case.correction-requested",),
         "reminder.result-waiting": _REVOKED,
         "reminder.certificate-ending": _REVOKED,
+        STEP_DUE: (),
     }.items()
 }
 """Maps some events to the later events of the same case that replace their news. The state of the case does not show

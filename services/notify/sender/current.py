@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from chassis import clock
-from services.notify.choices.topics import GATHERED, OF_NOBODY
+from services.notify.choices.topics import GATHERED, OF_NOBODY, STEP_DUE
 from services.notify.deliveries import NEWS
 from services.notify.directory import Contact
 from services.notify.domain import EXTRA_CHANNELS
@@ -29,8 +29,10 @@ def is_too_late(claim: Claim, now: datetime | None = None) -> bool:
 
 def is_still_with(topic: Topic, recipient: str) -> bool:
     """Whether a case is still with the staff who are told about it. For a text to one officer, this is the officer
-    `recipient`. For other texts, it is the department."""
+    `recipient`. For other texts, it is the department. A step of the applicant must still be theirs to confirm."""
     standing = topic.standing
+    if topic.event == STEP_DUE:
+        return standing is None or standing.step != {}
     # during an upgrade, an older API may not say who has the case
     if topic.event not in GATHERED or standing is None or standing.handled_by is None:
         return True

@@ -74,7 +74,7 @@ events:
       {% if due %}
       We have promised you a decision by {{ due }}. You do not need to do anything until then.
       {% else %}
-      You do not need to do anything now. We will tell you as soon as there is a decision.
+      We will tell you if you need to do anything, and as soon as there is a decision.
       {% endif %}
 
   case.correction-requested:
@@ -239,6 +239,21 @@ events:
 
       Open the case to decide without the opinion, or to ask again.
 
+  # to whoever was asked
+  work.opinion-ended:
+    subject: "Your opinion is no longer needed: {{ item }} ({{ number }})"
+    body: |
+      You were asked for an opinion on case {{ number }} ("{{ item }}"). The question was cancelled, its last day is over, or the case has ended.
+
+      You do not need to answer any more.
+
+  work.opinion-ended-department:
+    subject: "A question to your department has ended: {{ item }} ({{ number }})"
+    body: |
+      Your department was asked for an opinion on case {{ number }} ("{{ item }}"). One of you has answered, the question was cancelled, its last day is over, or the case has ended.
+
+      Nobody needs to answer any more.
+
   # the applicant has withdrawn the case, so nobody has to go there
   work.appointment-off:
     subject: "An appointment does not take place, the case was withdrawn: {{ item }} ({{ number }})"
@@ -360,6 +375,8 @@ events:
       {% else %}
       The place and who will come are on the page of your application.
       {% endif %}
+
+      Open your application to read our note, if there is one: it may say what to bring.
 
       If you cannot come, please call us as early as you can.
 
@@ -531,6 +548,14 @@ events:
       {% endif %}
 
       If you cannot come, please call us today.
+
+  # step: its name, only in what is sent
+  reminder.step-due:
+    subject: "Your application is waiting for you: {{ item }}"
+    body: |
+      The next step of your application for "{{ item }}" ({{ number }}) is yours{% if step %}: {{ step }}{% endif %}.
+
+      Open your application to see what to do. When you have done it, confirm it there or at a counter. We continue after that, and the time limit is paused until then.
 
   reminder.result-waiting:
     subject: "You have not collected your result yet: {{ item }}"

@@ -72,7 +72,7 @@ events:
       {% if due %}
       我们承诺在{{ due }}前给您结果，在此之前您不用再做什么。
       {% else %}
-      您现在不用再做什么，有了结果我们会马上告诉您。
+      需要您配合或者有了结果，我们都会马上告诉您。
       {% endif %}
 
   case.correction-requested:
@@ -234,6 +234,21 @@ events:
 
       请打开办件，直接作出决定，或者重新征求意见。
 
+  # to whoever was asked
+  work.opinion-ended:
+    subject: "征求意见已结束，无需答复：{{ item }}（{{ number }}）"
+    body: |
+      此前就“{{ item }}”的办件 {{ number }} 向您征求意见。现在问题已撤回、已过答复期限，或者办件已经结束。
+
+      您不用再答复。
+
+  work.opinion-ended-department:
+    subject: "向本部门征求意见已结束：{{ item }}（{{ number }}）"
+    body: |
+      此前就“{{ item }}”的办件 {{ number }} 向本部门征求意见。现在本部门已有人答复、问题已撤回、已过答复期限，或者办件已经结束。
+
+      不用再答复。
+
   # the applicant has withdrawn the case, so nobody has to go there
   work.appointment-off:
     subject: "办件已撤回，约定的见面取消：{{ item }}（{{ number }}）"
@@ -355,6 +370,8 @@ events:
       {% else %}
       地点和参加人员请在申请页面查看。
       {% endif %}
+
+      需要带什么等说明，请打开申请查看。
 
       如果您来不了，请尽早给我们打电话。
 
@@ -526,6 +543,14 @@ events:
       {% endif %}
 
       如果您来不了，请今天给我们打电话。
+
+  # step: its name, only in what is sent
+  reminder.step-due:
+    subject: "您的申请正在等您办理下一步：{{ item }}"
+    body: |
+      您“{{ item }}”的申请（申请编号 {{ number }}），下一步需要您来完成{% if step %}：{{ step }}{% endif %}。
+
+      请打开申请查看。完成后，请在申请页面或到窗口确认，我们随后继续办理。等待期间，办理期限暂停计算。
 
   reminder.result-waiting:
     subject: "您的办理结果还未领取：{{ item }}"

@@ -72,7 +72,7 @@ events:
       {% if due %}
       我們承諾在{{ due }}前給您結果，在此之前您不用再做甚麼。
       {% else %}
-      您現在不用再做甚麼，有了結果我們會馬上告訴您。
+      需要您配合或者有了結果，我們都會馬上告訴您。
       {% endif %}
 
   case.correction-requested:
@@ -234,6 +234,21 @@ events:
 
       請打開辦件，直接作出決定，或者重新徵求意見。
 
+  # to whoever was asked
+  work.opinion-ended:
+    subject: "徵求意見已結束，無需答覆：{{ item }}（{{ number }}）"
+    body: |
+      此前就「{{ item }}」的辦件 {{ number }} 向您徵求意見。現在問題已撤回、已過答覆期限，或者辦件已經結束。
+
+      您不用再答覆。
+
+  work.opinion-ended-department:
+    subject: "向本部門徵求意見已結束：{{ item }}（{{ number }}）"
+    body: |
+      此前就「{{ item }}」的辦件 {{ number }} 向本部門徵求意見。現在本部門已有人答覆、問題已撤回、已過答覆期限，或者辦件已經結束。
+
+      不用再答覆。
+
   # the applicant has withdrawn the case, so nobody has to go there
   work.appointment-off:
     subject: "辦件已撤回，約定的見面取消：{{ item }}（{{ number }}）"
@@ -355,6 +370,8 @@ events:
       {% else %}
       地點和參加人員請在申請頁面查看。
       {% endif %}
+
+      需要帶甚麼等說明，請打開申請查看。
 
       如果您來不了，請盡早致電我們。
 
@@ -526,6 +543,14 @@ events:
       {% endif %}
 
       如果您來不了，請今天致電我們。
+
+  # step: its name, only in what is sent
+  reminder.step-due:
+    subject: "您的申請正在等您辦理下一步：{{ item }}"
+    body: |
+      您「{{ item }}」的申請（申請編號 {{ number }}），下一步需要您來完成{% if step %}：{{ step }}{% endif %}。
+
+      請打開申請查看。完成後，請在申請頁面或到窗口確認，我們隨後繼續辦理。等待期間，辦理期限暫停計算。
 
   reminder.result-waiting:
     subject: "您的辦理結果還未領取：{{ item }}"

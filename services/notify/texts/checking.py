@@ -13,7 +13,7 @@ from typing import Any, Final
 from jinja2 import TemplateSyntaxError, meta, nodes
 
 from contracts.errors import Fault, InvalidInput
-from services.notify.choices.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS
+from services.notify.choices.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS, STEP_DUE
 from services.notify.locales import LOCALES
 from services.notify.wording import APPLY_NOW, ENVIRONMENT, RATE, Standing, Topic, render
 
@@ -61,6 +61,8 @@ def fields_of(event: str) -> tuple[str, ...]:
     about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE
     if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:
         about = (*about, *OF_AN_APPOINTMENT)
+    if event == STEP_DUE:
+        about = (*about, "step")
     return (*about, "department") if ".escalated" in event else about
 
 

@@ -1,0 +1,41 @@
+"""Finds out whether an appointment is probably a mistake. The officer may make it all the same."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from sqlalchemy import text
+
+from services.cases.progress.store import list_appointments
+from services.cases.transaction import Transaction
+from services.cases.work.case import Case
+from services.cases.work.situation import Appointment
+
+DAY_OFF: Final = "day-off"
+SAME_TIME: Final = "same-time"
+SAME_DAY: Final = "same-day"
+"""The applicant has another appointment on that day, and one of the two has no time."""
+
+_ON_THE_DAY: Final = text(
+    "SELECT number FROM cases WHERE applicant = :applicant AND appointment_on = :day AND number <> :number"
+)
+
+
+def find(tx: Transaction, case: Case, appointment: Appointment, previous: Mapping[str, str]) -> list[str]:
+    """Return the warnings. There are none about a day and a time that the `previous` appointment had already.
+
+    They say nothing about the other case, because it may belong to another department.
+    """
+    is_same_day = previous.get("on") == appointment.on.isoformat()
+    if is_same_day and previous.get("time") == appointment.time:
+        return []
+    found = [] if is_same_day or tx.calendars.of(case.region).is_working(appointment.on) else [DAY_OFF]
+    values = {"applicant": case.applicant, "day": appointment.on, "number": case.number}
+    others = list_appointments(tx.session, tx.session.execute(_ON_THE_DAY, values).scalars().all())
+    times = {each.get("time") for each in others.values()}
+    if appointment.time and appointment.time in times:
+        found.append(SAME_TIME)
+    elif times and (appointment.time is None or None in times):
+        found.append(SAME_DAY)
+    return found
