@@ -24,6 +24,6 @@ def is_encounter(event: str, details: Mapping[str, Any] | None) -> bool:
 def tells_opinion(event: str) -> bool:
     """Whether an entry of this type shows how the applicant has rated, or what followed from the rating.
 
-    Opinions are personal, so people who act for the applicant do not see such an entry.
+    Opinions are personal, so partners and people who act for the applicant do not see such an entry.
     """
     return event in _RATED or event.startswith("case.rectification-")

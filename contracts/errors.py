@@ -43,6 +43,10 @@ ASSIGNMENT = "assignment"
 """An argument of `NotPermitted`: the case is not, or no longer, assigned to the department's own system."""
 
 
+APPLICANT = "applicant"
+"""An argument of `NotPermitted`: only the applicant may still do this, and no longer the partner that has filed."""
+
+
 ELSEWHERE = "elsewhere"
 """An argument of `NotPermitted`: another department or region handles the case."""
 
@@ -53,7 +57,7 @@ OWN_CASE = "own-case"
 
 class NotPermitted(ServiceError):
     """Raised when the caller may see something, but may not do this with it. Args: the action, and perhaps
-    `SECOND_OFFICER`, `ASSIGNMENT`, `ELSEWHERE` or `OWN_CASE`."""
+    `SECOND_OFFICER`, `ASSIGNMENT`, `APPLICANT`, `ELSEWHERE` or `OWN_CASE`."""
 
 
 DAMAGED_PHOTO = "damaged-photo"

@@ -539,6 +539,10 @@ class Case(TypedDict):
     """for partners, in the answer to a filing: a link for the applicant, which shows the progress for 90 days"""
     missing: NotRequired[list[StillMissing] | None]
     """for partners, in lists: what must still be handed in"""
+    photo: NotRequired[Literal["missing", "requested", "arrived"] | None]
+    """for departments' case systems, if the case is open and its certificate shows a photo: whether the photo is
+    there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to `GET
+    /cases/{number}` and `ask_for_photo`"""
     references: NotRequired[list[CaseReference] | None]
     """in the answer to `GET /cases/{number}`: the numbers that others have for the case"""
 
@@ -620,8 +624,12 @@ class Official(TypedDict):
 class CaseAction(TypedDict):
     action: str
     """`accept_and_approve` and `accept_and_refuse` accept and decide in one call, and finish no other step. With
-    `finish_step` the applicant confirms a step of their own, or staff do so for them"""
+    `finish_step` the applicant confirms a step of their own, or staff do so for them. `ask_for_photo` asks
+    the applicant for the photo that the certificate shows"""
     note: NotRequired[str | None]
+    """the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`, `transfer`,
+    `return_papers` and `reopen`, with `request_correction` without `missing`, and with `suspend` without
+    `appointment`"""
     form: NotRequired[dict[str, Any] | None]
     missing: NotRequired[list[MissingThing] | None]
     """with `request_correction` and `accept_provisionally`: everything that is missing, in one list. A second

@@ -85,15 +85,18 @@ def answer(
 ) -> Response:
     if not wants_page(request):
         return problems.respond(problem, speak(request), headers, **extensions)
+    others = _others(page)
     # the page does not name the visitor: that takes a call of a service, and this call may be what has failed
-    return (page or Page(request, None)).render(
+    page = page or Page(request, None)
+    return page.render(
         "problem.html",
         status=problem.status,
         headers=headers,
         problem=problem,
+        detail=problems.detail_of(problem, page.say, extensions),
         request_id=context.correlation_id.get(),
         errors=extensions.get("errors", ()),
-        others=_others(page),
+        others=others,
         principals=principals,
         form_page=_form_of(request) if problem is EMPTY_FORM else "",
         **unsent.way_back(request, _form_of(request)),

@@ -5,7 +5,9 @@ from __future__ import annotations
 import uuid
 from typing import Any
 
+from contracts import identity_documents
 from contracts.actors import Actor
+from contracts.errors import Fault, InvalidInput
 from gateway.languages import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
 from gateway.services import cases, identity
@@ -45,7 +47,19 @@ async def file_for(
     rpc: Rpc, actor: Actor, person: tuple[str, str], item: str, form: dict[str, Any], said: dict[str, Any]
 ) -> dict[str, Any]:
     """File a case as a partner. `person` are the number of the applicant's identity document and their name, and `said`
-    has the partner's `reference` and the other parts of the filing."""
+    has the partner's `reference` and the other parts of the filing.
+
+    `cases` checks the agreement and the application first. Only then is the person looked up, or an account opened.
+    """
+    document = identity_documents.recognized(person[0])
+    number = document[1] if document else None
+    before: dict[str, Any] | None = await rpc.by(actor).call(
+        cases.get_partner_filing, item, form, document_number=number, **said
+    )
+    if before is not None:
+        if not await rpc.by(actor).call(identity.get_applicant_match, *person, before["applicant"]):
+            raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
+        return before
     identified = await rpc.by(actor).call(identity.identify_for_partner, *person)
     known = {"applicant": identified["subject"], "account": identified["account"]}
     filed: dict[str, Any] = await rpc.by(actor).call(cases.submit_for_applicant, item, form, **said, **known)

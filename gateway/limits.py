@@ -1,6 +1,8 @@
 """Limits of what people may write and upload. `cases` and `rating` check the same limits, and the pages state them
 beforehand."""
 
+MAX_DEPTH = 8
+"""The most levels of objects and lists in a form."""
 MAX_NOTE = 2_000
 MAX_COMMENT = 1_000
 MAX_PICTURES = 3

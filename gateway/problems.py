@@ -7,6 +7,7 @@ except the values that the problem's entry in the catalogue names.
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -134,7 +135,7 @@ _RULES = {
     "literal_error": ("enum", "expected"),
     "string_pattern_mismatch": ("pattern", "pattern"),
     "unstorable": ("characters", None),
-    "nested": ("maxDepth", None),
+    "nested": ("maxDepth", "max_depth"),
     "date_from_datetime_parsing": ("format.date", None),
     "date_parsing": ("format.date", None),
     "date_type": ("format.date", None),
@@ -159,12 +160,18 @@ def speak(request: Request) -> Catalogue:
     return CATALOGUES[preferred(request.headers.get("accept-language", ""))]
 
 
+def detail_of(problem: Problem, say: Catalogue, extensions: Mapping[str, Any]) -> str:
+    """Return the text that explains a problem, with the number of the limit that was reached."""
+    numbers = {name: extensions[name] for name in ("limit", "seconds") if name in extensions}
+    return say(f"problem.{problem.name}.detail", **numbers)
+
+
 def respond(problem: Problem, say: Catalogue, headers: dict[str, str] | None = None, **extensions: Any) -> Response:
     body = {
         "type": f"urn:onehall:problem:{problem.name}",
         "title": say(f"problem.{problem.name}.title"),
         "status": problem.status,
-        "detail": say(f"problem.{problem.name}.detail"),
+        "detail": detail_of(problem, say, extensions),
         **extensions,
     }
     return Response(
@@ -226,6 +233,12 @@ _EXTENSIONS: dict[type[Exception], tuple[tuple[str, int], ...]] = {
 """The arguments of an exception that the answer to the client shows. Each has its name in the answer, and its index
 among the exception's arguments."""
 
+_DETAIL_OF_NEED = {
+    errors.SECOND_OFFICER: "problem.second-officer",
+    errors.ASSIGNMENT: "problem.not-assigned",
+    errors.APPLICANT: "problem.only-applicant",
+}
+
 
 def extensions_of(error: Exception, say: Catalogue) -> dict[str, Any]:
     if isinstance(error, InvalidInput):
@@ -234,10 +247,10 @@ def extensions_of(error: Exception, say: Catalogue) -> dict[str, Any]:
         return {"acr_values": str(error.args[0])}
     places = _EXTENSIONS.get(type(error), ())
     told = {member: error.args[place] for member, place in places if place < len(error.args)}
-    if told.get("needs") == errors.SECOND_OFFICER:
-        told["detail"] = say("problem.second-officer")
-    if told.get("needs") == errors.ASSIGNMENT:
-        told["detail"] = say("problem.not-assigned")
+    if isinstance(error, errors.TooManyAttempts) and "seconds" in told:
+        told["detail"] = say("problem.retry-in", seconds=told["seconds"])
+    if told.get("needs") in _DETAIL_OF_NEED:
+        told["detail"] = say(_DETAIL_OF_NEED[told["needs"]])
     if told.get("case_status") == errors.DAMAGED_PHOTO:
         told["detail"] = say("result.damaged-photo")
     if told.get("case_status") == errors.UNSEALED:

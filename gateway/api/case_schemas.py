@@ -107,9 +107,15 @@ class CaseAction(Body):
     action: Code = Field(
         examples=["accept", "request_correction", "correct", "approve", "refuse", "withdraw"],
         description="`accept_and_approve` and `accept_and_refuse` accept and decide in one call, and finish no"
-        " other step. With `finish_step` the applicant confirms a step of their own, or staff do so for them",
+        " other step. With `finish_step` the applicant confirms a step of their own, or staff do so for them."
+        " `ask_for_photo` asks the applicant for the photo that the certificate shows",
     )
-    note: Note | None = None
+    note: Note | None = Field(
+        default=None,
+        description="the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`,"
+        " `transfer`, `return_papers` and `reopen`, with `request_correction` without `missing`, and with `suspend`"
+        " without `appointment`",
+    )
     form: Form | None = None
     missing: list[MissingThing] | None = Field(
         default=None,
@@ -341,6 +347,12 @@ class Case(BaseModel):
     )
     missing: list[StillMissing] | None = Field(
         default=None, description="for partners, in lists: what must still be handed in"
+    )
+    photo: Literal["missing", "requested", "arrived"] | None = Field(
+        default=None,
+        description="for departments' case systems, if the case is open and its certificate shows a photo: whether the"
+        " photo is there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to"
+        " `GET /cases/{number}` and `ask_for_photo`",
     )
     references: list[CaseReference] | None = Field(
         default=None, description="in the answer to `GET /cases/{number}`: the numbers that others have for the case"

@@ -24,7 +24,7 @@ from pydantic_core import PydanticCustomError
 from typing_extensions import TypeAliasType
 
 from contracts import typed
-from gateway.limits import MAX_COMMENT, MAX_NOTE, MAX_PICTURES
+from gateway.limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
 
 MAX_LIMIT = 100
 _MOST_NESTED = 100
@@ -42,7 +42,8 @@ def require_storable(value: Any) -> Any:
     while stack:
         part, depth = stack.pop()
         if depth > _MOST_NESTED:
-            raise PydanticCustomError("nested", "this is nested too deeply")
+            # the error names the limit that the services have, because a client has to keep that one
+            raise PydanticCustomError("nested", "this is nested too deeply", {"max_depth": MAX_DEPTH})
         if isinstance(part, str) and _UNSTORABLE.search(part):
             raise PydanticCustomError("unstorable", "text holds a character that cannot be stored")
         if isinstance(part, dict):

@@ -25,8 +25,9 @@ from gateway.api.schemas import FILE, Id
 from gateway.files.names import decode, name_of
 from gateway.files.receiving import CHECKSUMS, part_name, receive, require_length
 from gateway.files.refusal import FileRefused
-from gateway.files.service import refusal, sent_at_most
+from gateway.files.service import sent_at_most
 from gateway.files.store import in_thread
+from gateway.problems import TOO_LARGE, respond, speak
 from gateway.services import cases
 
 VERSION = "1.0.0"
@@ -120,7 +121,8 @@ async def create_upload(services: Services, actor: CasesActor, request: Request,
     file = await services.by(actor).call(cases.begin_attachment, *wanted)
     if length > sent_at_most(file):
         await services.by(actor).call(cases.delete_attachment, file["id"])
-        raise HTTPException(413)
+        say = speak(request)
+        return respond(TOO_LARGE, say, detail=say("rule.file.size", value=sent_at_most(file) // 2**20))
     return Response(status_code=201, headers={"Location": f"/api/v1/uploads/{file['id']}", **_expires(file)})
 
 
@@ -166,7 +168,7 @@ async def take_bytes(
     try:
         came = await receive(request.stream(), files.store, file["id"], part, file["length"] - offset, digest)
     except FileRefused as error:
-        raise refusal(error) from error
+        raise InvalidInput([{"pointer": "/file", "rule": "file.announced", "value": file["length"]}]) from error
     if digest is not None and digest.digest() != expected:
         # "the Server MUST discard the data"
         await in_thread(files.store.remove_part, file["id"], part)

@@ -14,7 +14,7 @@ from starlette.responses import Response
 
 from contracts.actors import Actor
 from contracts.errors import IdempotencyKeyReused, InvalidInput, ServiceError
-from contracts.files import MAX_SENT, MEDIA_TYPES, PICTURES, most_sent
+from contracts.files import ENDINGS_OF_PICTURES, MAX_SENT, MEDIA_TYPES, PICTURES, most_sent, takes_pictures
 from gateway.files.checking import Checker
 from gateway.files.giving import headers_of, stream
 from gateway.files.multipart import FileForm
@@ -132,7 +132,7 @@ class Files:
         except BaseException as error:
             await self._give_up(begun["id"], actor)
             if isinstance(error, FileRefused):
-                raise refusal(error) from error
+                raise refusal(error, begun) from error
             raise
 
     async def _give_up(self, file: str, actor: Actor) -> None:
@@ -169,7 +169,12 @@ def sent_at_most(file: dict[str, Any]) -> int:
     return most_sent(file["types"], file["extension"], file["most_bytes"])
 
 
-def refusal(error: FileRefused) -> InvalidInput:
+def refusal(error: FileRefused, file: dict[str, Any] | None = None) -> InvalidInput:
+    """Return the error for a refused file. With its record, a file that is too large is told its document's limit.
+    Pictures have other limits, which the general text names."""
+    is_picture = file is not None and takes_pictures(file["types"]) and file["extension"] in ENDINGS_OF_PICTURES
+    if error.fault == "too-large" and file is not None and not is_picture:
+        return InvalidInput([{"pointer": "/file", "rule": "file.size", "value": file["most_bytes"] // 2**20}])
     return InvalidInput([{"pointer": "/file", "rule": "file", "value": error.fault}])
 
 

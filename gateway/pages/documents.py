@@ -150,7 +150,7 @@ def _fault(code: str, page: Page) -> str:
     fault, value = told.get("fault", ""), told.get("of", "")
     if fault == "nothing":
         return page.say("document.nothing-chosen")
-    if fault in ("count", "total"):
+    if fault in ("count", "total", "size"):
         return page.say(f"rule.file.{fault}", value=value if value.isdecimal() and len(value) < 6 else "")
     return page.say(f"rule.file.{fault}") if fault in FAULTS else ""
 

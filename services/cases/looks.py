@@ -26,7 +26,7 @@ def note(tx: Transaction, case: Case, what: str, purpose: str | None = None) -> 
 
 def note_act(tx: Transaction, account: str, number: str, what: str = access.CASE) -> None:
     """Report a look at the case by an official who has worked on it in the department's own system."""
-    viewer = Viewer(tx.actor.subject, states.OFFICER, access.HANDLING)
+    viewer = Viewer(people.post_of(tx.actor.subject), states.OFFICER, access.HANDLING)
     _tell(tx, Look(viewer, account, what, number, viewer.purpose))
 
 

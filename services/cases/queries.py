@@ -33,6 +33,7 @@ from services.cases.named import named_view
 from services.cases.opinions import queries as opinions
 from services.cases.opinions.commands import may_ask
 from services.cases.repeats import queries as repeats
+from services.cases.results import photos
 from services.cases.results import queries as result_queries
 from services.cases.taking_back import queries as taking_back
 from services.cases.texts import queries as standard_texts
@@ -56,7 +57,9 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
     looks.note(tx, case, access.CASE, purpose)
     staff.remember_system(tx)
     told = {"repeats": repeats.list_repeats(tx, case, form), "doubts": _doubts(tx, case, form)}
-    more = told | staff.told_to_system(case, tx.actor) | {"references": numbers}
+    more: dict[str, Any] = told | staff.told_to_system(case, tx.actor) | {"references": numbers}
+    if tx.actor.is_case_system:
+        more["photo"] = photos.list_states(tx, [case]).get(case.number)
     shown = case_view(case, tx.catalogue) | named_view(tx, case, form)
     return shown | {name: said for name, said in more.items() if said}
 

@@ -18,6 +18,7 @@ from contracts.events.rectifications import HISTORY_OF
 from services.cases import commands, joined_accounts, names, own_data, queries
 from services.cases.application import Application
 from services.cases.appointments.service import AppointmentEntrypoints
+from services.cases.attachments import commands as attachments
 from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import CATALOGUE, rpc_in_transaction
 from services.cases.catalogue import guide, listing
@@ -46,6 +47,7 @@ from services.cases.officials.service import OfficialEntrypoints
 from services.cases.opinions import commands as opinions
 from services.cases.opinions.service import OpinionEntrypoints
 from services.cases.overview.service import OverviewEntrypoints
+from services.cases.partners.views import hide_ratings
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.prefilling.service import PrefillingEntrypoints
 from services.cases.progress.service import ProgressEntrypoints
@@ -216,6 +218,44 @@ class CasesService(
             return self._with_code(tx, filed)
 
     @rpc
+    def get_partner_filing(
+        self,
+        item: str,
+        form: dict[str, Any],
+        reference: str | None,
+        document_number: str | None,
+        item_version: int | None = None,
+        documents: list[str] | None = None,
+        consents: list[str] | None = None,
+        declarations: list[str] | None = None,
+    ) -> dict[str, Any] | None:
+        """Return the case that the partner has filed with this application and reference, or None if it may file it.
+
+        Raise what `submit_for_applicant` would raise. The gateway calls this before `identity` compares the applicant's
+        name with their `document_number`, so that a refused filing opens no account and reveals nothing about a person.
+        """
+        people.require_partner(self.actor)
+        known = require_reference(reference, clock.now().date(), [document_number] if document_number else [])
+        asked = Application(item, form, None, item_version, documents, consents, declarations)
+        with self.transaction() as tx:
+            before = commands.find_filed_for(tx, asked, None, known)
+            if before is not None:
+                return self._with_link(tx, before)
+            name = commands.require_agreed(tx, item)
+        begun = self._open_item(item, item_version)
+        filing = commands.prepare_for_applicant(self.catalogue, self.actor, asked, "", name, begun)
+        with self.transaction() as tx:
+            try:
+                attachments.require_uploads(tx.session, filing)
+            except InvalidInput:
+                # the same request, sent twice at once, may have taken the uploads
+                before = commands.find_filed_for(tx, asked, None, known)
+                if before is None:
+                    raise
+                return self._with_link(tx, before)
+        return None
+
+    @rpc
     def submit_for_applicant(
         self,
         item: str,
@@ -315,7 +355,7 @@ class CasesService(
         """
         with self.transaction_of_filer(account) as tx:
             said: dict[str, Any] = {"note": note, "form": form, "details": details, "versions": versions}
-            return commands.act_or_decide(tx, number, action, **said, idempotency_key=idempotency_key)
+            return hide_ratings(tx, commands.act_or_decide(tx, number, action, **said, idempotency_key=idempotency_key))
 
     list_work = rpc_in_transaction(worklist.list_work)
     assign_cases = rpc_in_transaction(assigning.assign_cases)

@@ -13,7 +13,7 @@ from contracts.encounters import tells_opinion
 from services.cases.catalogue.model import Catalogue
 from services.cases.work.case import Case
 from services.cases.work.clock import answer_day, due_state
-from services.cases.work.people import system_of
+from services.cases.work.people import is_partner, system_of
 from services.cases.work.states import STAFF
 
 
@@ -83,11 +83,12 @@ def promise_view(case: Case, calendar: Calendar, now: datetime) -> dict[str, Any
 def readable(history: Iterable[Any], actor: Actor) -> list[Any]:
     """Return the entries of a case's history that the actor may read.
 
-    Somebody who acts for the applicant does not see the applicant's rating. That includes a clerk at a counter:
-    otherwise people would have to think of their next visit before they rate. What clerks read in their own name is in
-    the citizen's access log.
+    A partner, or somebody who acts for the applicant, does not see the applicant's rating. That includes a clerk at a
+    counter: otherwise people would have to think of their next visit before they rate. What clerks read in their own
+    name is in the citizen's access log.
     """
-    return [entry for entry in history if not (actor.is_for_another and tells_opinion(entry.event))]
+    hides_ratings = actor.is_for_another or is_partner(actor)
+    return [entry for entry in history if not (hides_ratings and tells_opinion(entry.event))]
 
 
 def entry_view(

@@ -27,9 +27,9 @@ def bank(issuer: str) -> Iterator[httpx2.Client]:
         yield client
 
 
-def file(bank: httpx2.Client) -> tuple[dict[str, str], str]:
+def file(bank: httpx2.Client, reference: str | None = None) -> tuple[dict[str, str], str]:
     """File a case for the demo's citizen. Return the answer, and the bank's reference."""
-    form, reference = bank.get(f"/api/v1/items/{ITEM}").json()["example"], f"L-{uuid.uuid4().hex[:12]}"
+    form, reference = bank.get(f"/api/v1/items/{ITEM}").json()["example"], reference or f"L-{uuid.uuid4().hex[:12]}"
     person = {"name": CITIZEN.name, "id_number": PARTICULARS["citizen"].id_number}
     said = {"item": ITEM, "form": form, "applicant": person, "reference": reference}
     return bank.post("/api/v1/cases", json=said).raise_for_status().json(), reference
@@ -60,3 +60,13 @@ def test_the_link_on_the_receipt_opens_the_progress_and_nothing_else(bank):
     assert filed["number"] in httpx2.post(bank.base_url.join("/progress"), data={"link": link}).text
     progress = bank.base_url.join(f"/api/v1/progress/{filed['number']}")
     assert httpx2.get(progress, params={"code": link[:40]}).status_code == httpx2.codes.NOT_FOUND
+
+
+def test_the_bank_withdraws_a_mistake_and_the_customer_reads_who_it_was(issuer, bank):
+    filed, reference = file(bank)
+    assert file(bank, reference)[0]["number"] == filed["number"]
+    bank.post(f"/api/v1/cases/{filed['number']}/actions", json={"action": "withdraw"}).raise_for_status()
+    with browsing(issuer, "citizen") as customer:
+        page = text_of(customer.get(f"/cases/{filed['number']}"))
+    assert say("acted.case.withdrawn", name="City Bank") in page
+    assert "You withdrew" not in page

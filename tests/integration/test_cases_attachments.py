@@ -617,9 +617,11 @@ def test_a_document_says_how_large_its_files_may_be(hall, monkeypatch):
     monkeypatch.setitem(ENTRYPOINTS, "begin_attachment", begin)
     draft = hall.begin()
     large = PDF[:-6] + b" " * (10 * 2**20) + PDF[-6:]
-    assert faults_in(hall.send(large, f"drafts/{draft}")) == ["/file"]
+    sent = hall.send(large, f"drafts/{draft}")
+    assert (faults_in(sent), "10 MB" in sent.json()["errors"][0]["detail"]) == (["/file"], True)
     said = {"filename": "a.pdf", "document": "identity", "draft": draft}
-    assert hall.create(len(large), **said).status_code == 413
+    refused = hall.create(len(large), **said)
+    assert (refused.status_code, "10 MB" in refused.json()["detail"]) == (413, True)
     assert not hall.listed({"draft": draft})["asked"][0]["files"]
     assert hall.create(10 * 2**20, **said).status_code == 201
 

@@ -32,6 +32,7 @@ from services.cases.handling import staff, timing
 from services.cases.lists import worklist
 from services.cases.officials import commands as officials
 from services.cases.results import queries as result_queries
+from services.cases.work import people
 from tests.statements import counting
 from tests.transactions import SHIPPED, opened
 
@@ -109,6 +110,19 @@ def test_colleagues_read_who_did_it_and_where(office):
     assert "program_name" not in entry
 
 
+def test_a_reused_staff_number_renames_nothing(office):
+    number, zhang, li = office.give(), {"id": "8017", "name": "张三"}, {"id": "8017", "name": "李四"}
+    office.act(number, "accept_and_approve", official=zhang)
+    office.act(number, "reopen", note="A mistake.", official=zhang, confirmed_by=SIMA, at=LATER)
+    for official in (zhang, li):
+        office.do(office.system, officials.add_note_for_official, number, "Called.", official)
+    office.act(number, "refuse", note="Too young.", official=li, at=LATER)
+    entries = {each["event"]: each for each in office.history(number)}
+    assert [entries[event]["actor_name"] for event in ("case.approved", "case.refused")] == ["张三", "李四"]
+    assert entries["case.reopened"]["asked_by_name"] == "张三"
+    assert [each["name"] for each in office.do(office.officer, queries.list_notes, number)["items"]] == ["张三", "李四"]
+
+
 def test_events_name_the_program_and_no_person(office):
     number = office.give()
     office.act(number, "accept")
@@ -135,9 +149,10 @@ def test_nobody_can_assign_a_case_to_an_official(office):
     office.act(number, "accept")
     listed = {each["subject"] for each in office.do(office.officer, worklist.list_work, *[None] * 4)["colleagues"]}
     assert office.system.subject in listed
-    assert f"{office.system.subject}/8017" not in listed
+    official = people.official_of(office.system.subject, *OUYANG.values())
+    assert official not in listed
     with pytest.raises(InvalidInput):
-        office.act(number, "assign", details={"to": f"{office.system.subject}/8017"})
+        office.act(number, "assign", details={"to": official})
 
 
 def test_a_system_decides_a_whole_case(office):

@@ -282,10 +282,12 @@ def test_a_subscription_is_sent_one_range_a_minute(create, do, cases_database, r
     now = datetime.now(UTC)
     do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now)
     finish_replays(cases_database, name)
-    with pytest.raises(ReplayTooSoon) as refusal:
-        do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now + timedelta(seconds=50))
-    assert refusal.value.args == (60,)
-    do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now + timedelta(seconds=61))
+    [(now,)] = rows("SELECT requested_at FROM replays WHERE queue = :queue AND is_repeat", queue=made["queue"])
+    for later, left in ((-5, 60), (50, 10), (59.9, 1)):
+        with pytest.raises(ReplayTooSoon) as refusal:
+            do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now + timedelta(seconds=later))
+        assert refusal.value.args == (left,)
+    do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now + timedelta(seconds=60))
     assert len(rows("SELECT FROM replays WHERE queue = :queue AND is_repeat", queue=made["queue"])) == 2
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import secrets
 
 import pytest
+from sqlalchemy import text
 
 from contracts.actors import FILE_SCOPE, Actor
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
@@ -12,7 +13,7 @@ from services.identity.access_log.queries import list_entries
 from services.identity.limits.domain import PARTNER_PERSON
 from services.identity.person_search.commands import find_applicants
 from services.identity.persons import at_counter
-from services.identity.persons.partners import identify_for_partner
+from services.identity.persons.partners import get_applicant_match, identify_for_partner
 from tests.id_numbers import new_id_number
 
 NAME = "陈秀英"
@@ -51,6 +52,27 @@ def test_the_answer_does_not_tell_whether_there_was_an_account(driver, bank, cle
 def test_the_person_reads_who_has_opened_the_account(driver, bank):
     subject = identify_for_partner(driver.as_call(bank), new_id_number(), NAME)["subject"]
     assert looks_at(driver, subject) == [("partner", "account", "opened-by-partner")]
+
+
+def test_each_match_is_in_the_access_log(driver, bank):
+    number = new_id_number()
+    subjects = {identify_for_partner(driver.as_call(bank), number, NAME)["subject"] for _ in range(3)}
+    with driver.database.transaction() as session:
+        logged = text("SELECT what FROM access_log WHERE account = :account AND role = 'partner'")
+        assert sorted(session.execute(logged, {"account": subjects.pop()}).scalars()) == ["account", *["look-up"] * 2]
+
+
+def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank, clerk):
+    number, known, unknown = (new_id_number() for _ in range(3))
+    call = driver.as_call(bank)
+    subject = identify_for_partner(call, number, NAME)["subject"]
+    at_counter.register_at_counter(driver.as_call(clerk), None, known, NAME)
+    tries = ((number, NAME), (number, "陈秀兰"), (known, NAME), (unknown, NAME))
+    assert [get_applicant_match(call, *each, subject) for each in tries] == [True, False, False, False]
+    assert ("partner", "look-up", None) in looks_at(driver, subject)
+    assert find_applicants(driver.as_call(clerk), unknown) == []
+    with pytest.raises(NotPermitted):
+        get_applicant_match(driver.as_call(clerk), number, NAME, subject)
 
 
 @pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")

@@ -140,7 +140,7 @@ def test_what_is_nested_beyond_reason_is_told_so() -> None:
     )
     assert response.status_code == 422
     assert response.json()["errors"] == [
-        {"pointer": "/form", "detail": "This has too many levels inside each other. Use fewer levels."}
+        {"pointer": "/form", "detail": "This has more than 8 levels inside each other. Use fewer levels."}
     ]
 
 

@@ -76,9 +76,12 @@ def save_part(
     received = offset + length
     document = _documents(tx, [attachment]).get(attachment.id)
     most = most_sent(document.types, attachment.extension, document.most_bytes) if document else MAX_BYTES
-    most = min(attachment.length, most)
-    if length < 0 or received > most or len(attachment.parts) >= domain.MOST_PARTS:
+    if length < 0 or received > attachment.length:
         raise InvalidInput([forms.fault("/file", "file", "too-large")])
+    if received > most:
+        raise InvalidInput([forms.fault("/file", "file.size", most // 2**20)])
+    if len(attachment.parts) >= domain.MOST_PARTS:
+        raise InvalidInput([forms.fault("/file", "file.parts", domain.MOST_PARTS)])
     is_complete = is_last or received == attachment.length
     parts = (*attachment.parts, (domain.require_part(part), length)) if length else attachment.parts
     attachment = replace(
@@ -148,7 +151,15 @@ def take_over(
 def _take_named(
     session: Session, filing: Filing, item: dict[str, Any], ids: Sequence[str], *, number: str, joint: str | None
 ) -> None:
-    """Attach the named uploads to the case. They come from the drafts of whoever files it, for the same item.
+    """Attach the named uploads to the case. They come from the drafts of whoever files it, for the same item."""
+    taken = _require_named(session, filing, item, ids, number=number, joint=joint)
+    store.bind_named(session, [each.id for each in taken], filing.applicant, number=number, joint=joint)
+
+
+def _require_named(
+    session: Session, filing: Filing, item: dict[str, Any], ids: Sequence[str], *, number: str, joint: str | None
+) -> list[Any]:
+    """Lock and return those of the named uploads that the case does not have yet.
 
     Raise `InvalidInput` with a fault for each upload that cannot be used. The list may also name uploads of the draft
     that became this case: those are attached already.
@@ -167,7 +178,16 @@ def _take_named(
     counted = there + [(each.document, int(each.length)) for each in taken]
     if many := domain.faults_of_number(counted, documents):
         raise InvalidInput(many)
-    store.bind_named(session, [each.id for each in taken], filing.applicant, number=number, joint=joint)
+    return taken
+
+
+def require_uploads(session: Session, filing: Filing) -> None:
+    """Check the documents of an application without a draft, a declaration or a consent, before its case exists. Raise
+    what `take_over` and `require_documents` would raise."""
+    item, ids = filing.item.description, filing.documents
+    named = _require_named(session, filing, item, ids, number="", joint=None) if ids else []
+    missing = domain.missing(item, {each.document for each in named})
+    _require_none_lacking(missing.at_filing if ids is None else missing.now)
 
 
 def require_documents(
@@ -191,7 +211,10 @@ def require_documents(
     missing = domain.missing(item, {*filing.declarations, *fetched})
     wanted = missing.now if is_whole else missing.at_filing
     there = store.list_handed_in(session, number) if wanted else set()
-    lacking = [code for code in wanted if code not in there]
+    _require_none_lacking([code for code in wanted if code not in there])
+
+
+def _require_none_lacking(lacking: Sequence[str]) -> None:
     if lacking:
         raise InvalidInput([forms.fault(f"/documents/{code}", "document", code) for code in lacking])
 

@@ -2,7 +2,7 @@
 transaction."""
 
 from services.cases.commands.acting import act_on_case
-from services.cases.commands.deciding import act_or_decide, decide_at_once
+from services.cases.commands.deciding import act_or_decide, decide_at_once, present_after
 from services.cases.commands.filing_for import FiledMeanwhile, find_filed_for, require_agreed, submit_for_applicant
 from services.cases.commands.preparing import prepare_filing, prepare_for_applicant
 from services.cases.commands.rating import take_over_rating
@@ -19,6 +19,7 @@ __all__ = [
     "find_filed_for",
     "prepare_filing",
     "prepare_for_applicant",
+    "present_after",
     "require_agreed",
     "submit_case",
     "submit_draft",

@@ -19,6 +19,7 @@ from services.cases.evidence import commands as evidence
 from services.cases.evidence import fitting, sharing
 from services.cases.handling import awaited_steps, leaving, own_acts, staff, timing, work_notices
 from services.cases.opinions import commands as opinions
+from services.cases.partners import withdrawing
 from services.cases.prefilling import commands as prefilling
 from services.cases.reminders import commands as reminders
 from services.cases.repeats.commands import save_corrected
@@ -117,6 +118,8 @@ def _require_known(tx: Transaction, change: Change, action: str, asked: situatio
     case = change.case
     if action == "claim":
         leaving.require_at_work(tx)
+    if action == "withdraw":
+        withdrawing.require_untouched(tx, case)
     if action == "transfer":
         cross_region.require_office(case, tx.places)
     if action == "deliver" and result_store.is_revoked(tx.session, case.number):

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from contracts.errors import ActionNotAllowed, NotPermitted
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
+from services.cases import forms, store
 from services.cases.commands.acting import act_on_case
 from services.cases.documents import outstanding
-from services.cases.handling import once, timing
+from services.cases.handling import once, staff, timing
 from services.cases.handling.outdating import telling_changes
+from services.cases.results import photos
 from services.cases.results import queries as result_queries
 from services.cases.transaction import Transaction
-from services.cases.work import deciding, states
+from services.cases.work import deciding, people, states
 from services.cases.work.allowing import ANY_VERSION, Versions, refusal_by_state, require_person, require_version
 from services.cases.work.case import Case
 from services.cases.work.procedure import Procedure
@@ -33,11 +35,46 @@ def act_or_decide(
     """Do one action on a case, or all actions that lead to a decision in one go (`work.deciding.DECISIONS`). If the
     actor repeats a request that has succeeded, only return the case."""
     if once.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
-        return once.present(tx, number)
+        return present_after(tx, number, action)
     with telling_changes(tx, versions):
         if action in deciding.DECISIONS:
             return decide_at_once(tx, number, action, note=note, details=details, versions=versions)
+        if action == photos.ASK:
+            return _ask_for_photo(tx, number, note, form, versions)
         return act_on_case(tx, number, action, note=note, form=form, details=details, versions=versions)
+
+
+def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, versions: Versions) -> dict[str, Any]:
+    """Ask the applicant for the photo of the certificate, and return the case. This changes no status, so it is none of
+    the actions of the state machine."""
+    text = forms.require_text(note, "/note", forms.MAX_NOTE)
+    if form is not None:
+        raise InvalidInput([forms.fault("/form", "additionalProperties", False)])
+    case, versions = timing.lock_to_act(tx, number, versions)
+    if not people.parts_in_acts(tx.actor, case):
+        raise people.refusal_to_stranger(tx.actor, case, photos.ASK)
+    if not people.may_work_on(tx.actor, case):
+        raise NotPermitted(photos.ASK)
+    if versions is not None and versions != ANY_VERSION and case.sequence not in versions:
+        raise CaseChanged(case.number, case.sequence)
+    staff.remember(tx)
+    try:
+        photos.ask_for_photo(tx, number, text)
+    except ActionNotAllowed as refusal:
+        procedure, named = (
+            tx.item(case.item, case.item_version).procedure,
+            outstanding.load_named_first(tx.session, case),
+        )
+        raise ActionNotAllowed(*refusal.args, result_queries.allowed_actions(tx, case, procedure, named)) from refusal
+    return present_after(tx, number, photos.ASK)
+
+
+def present_after(tx: Transaction, number: str, action: str) -> dict[str, Any]:
+    """Return the case as it is now, as the response to an action that is done."""
+    case = once.present(tx, number)
+    if action != photos.ASK:
+        return case
+    return case | {"photo": photos.list_states(tx, store.load_cases(tx.session, [number]).values()).get(number)}
 
 
 def decide_at_once(

@@ -18,6 +18,7 @@ from services.cases.commands.submitting import submit_case
 from services.cases.drafts import commands as drafts
 from services.cases.idempotency import is_repeat
 from services.cases.partners import store as partners
+from services.cases.partners.views import hide_ratings
 from services.cases.references import store as references
 from services.cases.references.store import Reference
 from services.cases.store import Filing
@@ -50,15 +51,16 @@ def submit_for_applicant(tx: Transaction, filing: Filing, reference: str) -> dic
     return filed
 
 
-def find_filed_for(tx: Transaction, asked: Application, applicant: str, reference: str) -> dict[str, Any] | None:
+def find_filed_for(tx: Transaction, asked: Application, applicant: str | None, reference: str) -> dict[str, Any] | None:
     """Return the case that the partner has filed with this reference before, or None.
 
-    Raise `InvalidInput` if that was another application, or one for another person.
+    Raise `InvalidInput` if that was another application, or one for another person. `applicant` is None if the
+    person is not identified yet.
     """
     number = references.load(tx.session, str(tx.actor.organisation), [reference]).get(reference)
     if number is None:
         return None
     case, digest = cases.load_with_digest(tx.session, number)
-    if case.applicant != applicant or not is_repeat(tx, asked, case, digest):
+    if applicant not in (None, case.applicant) or not is_repeat(tx, asked, case, digest):
         raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
-    return case_view(case, tx.catalogue)
+    return hide_ratings(tx, case_view(case, tx.catalogue))

@@ -45,6 +45,6 @@ def present(tx: Transaction, number: str) -> dict[str, Any]:
     would think that the act was refused.
     """
     case = require_case(store.load_case(tx.session, number), number)
-    if not (tx.actor.is_case_system or people.is_staff(tx.actor)):
+    if not (tx.actor.is_case_system or people.is_staff(tx.actor) or people.has_filed(tx.actor, case)):
         people.require_visible(tx.actor, case)
     return case_view(case, tx.catalogue) | staff.told_to_system(case, tx.actor)

@@ -39,7 +39,14 @@ def telling_changes(tx: Transaction, versions: Versions) -> Iterator[None]:
         number, version, *_ = refusal.args
         read = _last_read(versions)
         since = store.list_entries_since(tx.session, number, read) if read is not None else []
+        if people.is_partner(tx.actor):
+            version = last_readable(tx, number).sequence
         raise CaseChanged(number, version, [_change_view(each) for each in readable(since, tx.actor)]) from refusal
+
+
+def last_readable(tx: Transaction, number: str) -> Any:
+    """Return the newest entry of a case's history that the actor may know of."""
+    return readable(store.list_entries_since(tx.session, number, 0), tx.actor)[-1]
 
 
 def _last_read(versions: Versions) -> int | None:

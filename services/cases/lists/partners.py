@@ -11,6 +11,7 @@ from services.cases import looks, store
 from services.cases.catalogue.model import ServiceItem
 from services.cases.documents import outstanding
 from services.cases.forms import fault
+from services.cases.partners.views import hide_ratings
 from services.cases.references import store as references
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
@@ -35,7 +36,7 @@ def list_filed(tx: Transaction, reference: str | None) -> dict[str, Any]:
     missing = list_missing(tx, case)
     if any(each.get("text") for each in missing):
         looks.note(tx, case, access.HISTORY)
-    return {"items": [case_view(case, tx.catalogue) | {"missing": missing}], "next": None}
+    return {"items": [hide_ratings(tx, case_view(case, tx.catalogue)) | {"missing": missing}], "next": None}
 
 
 def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:

@@ -24,7 +24,7 @@ from services.cases.lists.store import Found, Scope
 from services.cases.lists.wanted import LIMIT, Wanted
 from services.cases.named import list_named
 from services.cases.references import store as references
-from services.cases.results import printed_numbers
+from services.cases.results import photos, printed_numbers
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
 from services.cases.work import people, states
@@ -62,10 +62,12 @@ def list_cases(
     is_for_staff = people.is_staff(tx.actor) or tx.actor.is_case_system
     named = list_named(tx, [case.number for case in rows[:size]]) if "applicant" in scope.columns else {}
     names = staff.names_of(tx, (case.assignee for case in rows))
+    photo_states = photos.list_states(tx, rows[:size]) if tx.actor.is_case_system else {}
 
     def view(case: Case) -> dict[str, Any]:
         shown = case_view(case, tx.catalogue) | {"joint_case": joint_views.get(case.joint or "")}
         shown |= {"named": named[case.number]} if case.number in named else {}
+        shown |= {"photo": photo_states[case.number]} if case.number in photo_states else {}
         return shown | (staff.assigned_view(case, tx.actor, names) if is_for_staff else {})
 
     return page(rows, size, key=lambda case: store.key_of(what, case), view=view)

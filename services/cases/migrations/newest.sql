@@ -7,6 +7,25 @@ CREATE FUNCTION count_anew() RETURNS trigger
             RETURN NULL;
         END $$;
 
+CREATE FUNCTION drop_partner_delivery() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+            IF NEW.subscription IN (SELECT id FROM subscriptions WHERE owner IN (SELECT partner FROM filing_agreements)) THEN
+                RETURN NULL;
+            END IF;
+            RETURN NEW;
+        END $$;
+
+CREATE FUNCTION drop_partner_keys() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+            NEW.other_keys := nullif(ARRAY(
+        SELECT key FROM unnest(NEW.other_keys) AS key
+        WHERE split_part(key, '.', 3) NOT IN (SELECT partner FROM filing_agreements)
+    ), ARRAY[]::text[]);
+            RETURN NEW;
+        END $$;
+
 CREATE FUNCTION look_at_seal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -1044,7 +1063,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0081');
+INSERT INTO alembic_version VALUES ('0082');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1519,6 +1538,10 @@ CREATE TRIGGER recount_limits AFTER UPDATE OF clock_from, status ON cases FOR EA
 CREATE TRIGGER wake AFTER UPDATE ON catalogue_revision FOR EACH STATEMENT EXECUTE FUNCTION wake();
 
 CREATE TRIGGER wake AFTER INSERT ON registry_questions FOR EACH STATEMENT EXECUTE FUNCTION wake();
+
+CREATE TRIGGER withhold_ratings BEFORE INSERT ON outbox FOR EACH ROW WHEN (((new.other_keys IS NOT NULL) AND (new.routing_key ~ '^case\.(rated|rating-changed|rectification-[a-z-]+)(\.|$)'::text))) EXECUTE FUNCTION drop_partner_keys();
+
+CREATE TRIGGER withhold_ratings BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN ((new.type ~ '^case\.(rated|rating-changed|rectification-[a-z-]+)(\.|$)'::text)) EXECUTE FUNCTION drop_partner_delivery();
 
 ALTER TABLE ONLY attachments
     ADD CONSTRAINT attachments_draft_fkey FOREIGN KEY (draft) REFERENCES drafts(id) ON DELETE SET NULL;

@@ -48,7 +48,7 @@ def act_for_official(
     """
     named = in_name_of(tx, official)
     if once.is_repeated(tx, idempotency_key, "act", number, action, official, note, details, confirmed_by):
-        return once.present(tx, number)
+        return commands.present_after(tx, number, action)
     if confirmed_by is not None and action != REOPEN:
         raise InvalidInput([Fault(pointer=SECOND, rule="additionalProperties", value=False)])
     acting = _confirmed(tx, named, confirmed_by)
@@ -122,7 +122,7 @@ def _confirmed(tx: Transaction, named: Transaction, confirmed_by: object) -> Tra
     if confirmed_by is None:
         return named
     second = in_name_of(tx, confirmed_by, SECOND)
-    if second.actor == named.actor:
+    if people.post_of(second.actor.subject) == people.post_of(named.actor.subject):
         raise InvalidInput([Fault(pointer=f"{SECOND}/id", rule="secondOfficial", value=True)])
     return replace(second, asked_by=named.actor.subject)
 

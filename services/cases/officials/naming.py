@@ -35,7 +35,7 @@ def in_name_of(tx: Transaction, official: object, pointer: str = OFFICIAL) -> Tr
     number, name = _read(official, pointer)
     staff.remember_system(tx)
     system = tx.actor.client
-    subject = people.official_of(system, number)
+    subject = people.official_of(system, number, name)
     named = tx.acting_as(replace(tx.actor, subject=subject, program=system, roles=(states.OFFICER,)))
     staff.save_official(named, name)
     return named

@@ -27,6 +27,9 @@ def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promise
     """Return the progress. `awaited` says who has to act next: `applicant`, `department`, or `nobody` after the end.
     `promised` is the time limit for the applicant."""
     entries = list(history)
+    # a partner has the link to this page, too, and must not learn when its customer has rated
+    unrated = [entry for entry in entries if not tells_opinion(entry.event)]
+    updated_at = unrated[-1].at if unrated and unrated[-1] is not entries[-1] else case.updated_at
     return {
         "number": case.number,
         "item": case.item,
@@ -36,15 +39,13 @@ def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promise
         "status": case.status,
         "decision": case.decision,
         "submitted_at": time_view(case.submitted_at),
-        "updated_at": time_view(case.updated_at),
+        "updated_at": time_view(updated_at),
         "due": promised,
         "answer_by": case.answer_by.isoformat() if case.answer_by else None,
         "awaited": _awaited(case, item),
         "missing": missing_names(case, item.description, entries),
         "history": [
-            {"at": time_view(entry.at), "event": entry.event}
-            for entry in entries
-            if entry.event not in _OF_STAFF and not tells_opinion(entry.event)
+            {"at": time_view(entry.at), "event": entry.event} for entry in unrated if entry.event not in _OF_STAFF
         ][-MOST_ENTRIES:],
     }
 

@@ -3,8 +3,11 @@ taken."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import timedelta
 from typing import Final
+
+from sqlalchemy import text
 
 from contracts.errors import ActionNotAllowed, Fault, NotPermitted
 from contracts.events import CasePhotoRequested
@@ -24,7 +27,35 @@ ASK: Final = "ask_for_photo"
 ASKED_AGAIN: Final = timedelta(days=1)
 """After this time, staff can ask an applicant for the photo again."""
 
+MISSING, REQUESTED, ARRIVED = "missing", "requested", "arrived"
+
 _MEDIA_TYPES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
+_STATES: Final = text(
+    f"""
+    SELECT number, CASE WHEN EXISTS (
+        SELECT FROM attachments AS file WHERE (file.number = cases.number OR file.joint = cases.joint)
+            AND file.document = printed.document AND file.status = '{files.CLEAN}' AND NOT {store.is_unsent("file")}
+    ) THEN '{ARRIVED}' WHEN EXISTS (
+        SELECT FROM case_history WHERE case_history.number = cases.number AND event = '{CasePhotoRequested.type}'
+    ) THEN '{REQUESTED}' ELSE '{MISSING}' END AS state
+    FROM unnest(CAST(:numbers AS text[]), CAST(:documents AS text[])) AS printed (number, document)
+    JOIN cases USING (number)
+    """  # noqa: S608 - the text has no user input
+)
+
+
+def list_states(tx: Transaction, listed: Iterable[Case]) -> dict[str, str]:
+    """Map the numbers of open cases whose certificate shows a photo to `MISSING`, `REQUESTED` or `ARRIVED`.
+
+    An upload has no event, so this is how a department's own system learns that the photo has come.
+    """
+    printed = {
+        case.number: document
+        for case in listed
+        if case.status in states.OPEN and (document := printed_in(tx.item(case.item, case.item_version).description))
+    }
+    values = {"numbers": list(printed), "documents": list(printed.values())}
+    return {row.number: row.state for row in tx.session.execute(_STATES, values)} if printed else {}
 
 
 def photo_faults(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
@@ -35,7 +66,7 @@ def photo_faults(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
     return [Fault(pointer=f"/documents/{document}", rule="printed", value=document)]
 
 
-def ask_for_photo(tx: Transaction, number: str) -> None:
+def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None:
     """Ask the applicant of an open case to bring the photo that its certificate shows.
 
     This is no request for a correction, because the office should have taken the picture: the case continues, and
@@ -53,7 +84,7 @@ def ask_for_photo(tx: Transaction, number: str) -> None:
     history = cases.load_history(tx.session, case.number)
     if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - ASKED_AGAIN for entry in history):
         role = next(part for part in people.parts_of(tx.actor, case) if part in states.STAFF)
-        changing.enter(tx, case, CasePhotoRequested, tx.actor.as_staff(role), document=document)
+        changing.enter(tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document)
 
 
 def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment | None:

@@ -3,6 +3,7 @@ transaction."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta
@@ -14,6 +15,7 @@ from contracts.actors import Actor
 from contracts.errors import (
     AgreementNeeded,
     DeadLettersInHand,
+    InvalidInput,
     NotFound,
     ReplayTooSoon,
     ReplayUnderWay,
@@ -23,11 +25,11 @@ from contracts.errors import (
     TooManySubscriptions,
     TooManyWaiting,
 )
-from contracts.filters import EventFilter
+from contracts.filters import MOST_PATTERNS, EventFilter
 from services.cases.catalogue.model import Catalogue
 from services.cases.subscriptions import domain, progress, queries, store, webhooks
 from services.cases.subscriptions.domain import Agreement, Owner, Request, Subscription
-from services.cases.subscriptions.filters import PartnerOffer, changed, require_filter
+from services.cases.subscriptions.filters import PartnerOffer, changed, fault, require_filter
 from services.cases.subscriptions.views import agreement_view, replay_view, settling_view
 from services.cases.subscriptions.webhooks import NewWebhook
 from services.cases.transaction import Transaction
@@ -85,6 +87,7 @@ def _add(session: Session, request: Request, now: datetime) -> Subscription:
         raise TooManySubscriptions(domain.MOST_SUBSCRIPTIONS)
     _require_few_new(session, request.owner, now)
     subscription = store.add(session, request, _require_agreement(session, request.owner, request.filter, now))
+    _require_few_patterns(session, subscription)
     replays.go_live(session, subscription.queue, _first_position(session, request.start), "new subscription")
     return subscription
 
@@ -92,6 +95,14 @@ def _add(session: Session, request: Request, now: datetime) -> Subscription:
 def _require_few_new(session: Session, owner: Owner, now: datetime) -> None:
     if store.count_made(session, owner.name, now - timedelta(days=1)) >= domain.MOST_NEW_SUBSCRIPTIONS:
         raise TooManyNewSubscriptions(domain.MOST_NEW_SUBSCRIPTIONS)
+
+
+def _require_few_patterns(session: Session, subscription: Subscription) -> None:
+    """Check the size of a partner's filter, in which `*` counts as all types but those about ratings."""
+    if subscription.agreement is None or not store.is_partner(session, subscription.owner):
+        return
+    if len(domain.without_ratings(subscription.queue.patterns, subscription.owner)) > MOST_PATTERNS:
+        raise InvalidInput([fault("/filter/types", "partnerTypes", MOST_PATTERNS)])
 
 
 def _require_filter(parts: Mapping[str, Sequence[str]], catalogue: Catalogue, owner: Owner) -> EventFilter:
@@ -141,9 +152,11 @@ def change_subscription(tx: Transaction, name: str, changes: Mapping[str, Any]) 
     if "filter" in changes:
         # a filter that stays may match nothing any more, because its items have moved to another department
         wanted = _require_filter(changed(subscription.filter, changes["filter"]), tx.catalogue, owner)
-    if wanted != subscription.filter:
-        _require_few_new(tx.session, owner, tx.now)
+    is_changed = wanted != subscription.filter
     subscription = subscription.with_filter(wanted, _require_agreement(tx.session, owner, wanted, tx.now))
+    if is_changed:
+        _require_few_new(tx.session, owner, tx.now)
+        _require_few_patterns(tx.session, subscription)
     # check this after the agreements, because ending an agreement locks it before its subscriptions
     if not store.keep_standing(tx.session, subscription):
         raise SubscriptionEnded(name)
@@ -184,8 +197,11 @@ def _require_room(session: Session, subscription: Subscription, now: datetime) -
     queue = subscription.queue.name
     if any(replay.is_repeat for replay in progress.open_replays(session, [queue])):
         raise ReplayUnderWay(subscription.name)
-    if progress.was_repeated(session, queue, now - domain.REPLAY_PAUSE):
-        raise ReplayTooSoon(int(domain.REPLAY_PAUSE.total_seconds()))
+    last = progress.load_last_repeat(session, queue)
+    if last is not None and last > now - domain.REPLAY_PAUSE:
+        # `last` is by the database's clock, which may be a little ahead
+        left = min(last + domain.REPLAY_PAUSE - now, domain.REPLAY_PAUSE)
+        raise ReplayTooSoon(math.ceil(left.total_seconds()))
     waiting = progress.count_waiting(session, [queue]).get(queue, 0)
     if waiting + webhooks.count_unsent(session, subscription.id, domain.MOST_WAITING + 1) > domain.MOST_WAITING:
         raise TooManyWaiting(domain.MOST_WAITING)
@@ -221,6 +237,20 @@ def end_expired_subscriptions(session: Session) -> int:
     if ended:
         replays.wake(session)
     return ended
+
+
+def withhold_ratings(session: Session) -> None:
+    """Take events about ratings out of partners' subscriptions that were made before their owner became a partner, or
+    by a previous release. This also adds the types of events that are new in this release."""
+    for listed, patterns in store.list_of_partners(session):
+        if tuple(patterns) == domain.without_ratings(listed.queue.patterns, listed.owner):
+            continue
+        store.lock_owner(session, listed.owner)
+        # its owner may have changed it in the meantime
+        current = store.load_keeping_name(session, listed.owner, listed.name)
+        if current is not None and store.keep_standing(session, current) and store.keep_former(session, current):
+            store.change(session, current)
+            replays.wake(session)
 
 
 def prune_subscriptions(session: Session, now: datetime) -> int:

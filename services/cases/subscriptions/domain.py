@@ -13,8 +13,9 @@ from typing import Final
 
 from contracts import topology
 from contracts.actors import Actor
+from contracts.encounters import tells_opinion
 from contracts.errors import InvalidInput, NotPermitted
-from contracts.filters import ANY, EventFilter
+from contracts.filters import ANY, TYPES, EventFilter
 from services.cases.subscriptions.filters import Offer, fault, require_filter
 from services.cases.work.people import is_program
 from services.cases.work.states import OFFICER
@@ -65,6 +66,8 @@ KEPT: Final = timedelta(days=90)
 
 MAX_REFERENCE: Final = 200
 
+_CASE_TYPES: Final = tuple(each for each in TYPES if each.startswith("case."))
+
 # names and owners are parts of queue names, and a token allows `dept.<owner>.*`, so they must not contain a dot
 _NAME = re.compile("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")
 _OWNER = re.compile("[a-z0-9]([a-z0-9-]{0,62}[a-z0-9])?")
@@ -102,6 +105,21 @@ def patterns_of(wanted: EventFilter, agreement: str | None, owner: str) -> tuple
     is_with_own = wanted.departments == (ANY,) or owner in wanted.departments
     own = replace(wanted, departments=(owner,)).patterns if is_with_own else ()
     return tuple(dict.fromkeys((*wanted.patterns_by_agreement, *own)))
+
+
+def without_ratings(patterns: Iterable[str], partner: str) -> tuple[str, ...]:
+    """Return a partner's patterns without the events about ratings.
+
+    A pattern at the broker cannot exclude anything, so `*` is replaced by all other types. This is not needed for keys
+    with the partner's own name, because events about ratings do not have them.
+    """
+    narrowed: list[str] = []
+    for pattern in patterns:
+        first, second, department, rest = pattern.split(".", 3)
+        event_type = f"{first}.{second}"
+        types = _CASE_TYPES if event_type == f"case.{ANY}" and department != partner else (event_type,)
+        narrowed += [f"{each}.{department}.{rest}" for each in types if not tells_opinion(each)]
+    return tuple(dict.fromkeys(narrowed))
 
 
 @dataclass(frozen=True, slots=True)

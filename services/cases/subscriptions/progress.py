@@ -8,7 +8,21 @@ from __future__ import annotations
 from dataclasses import dataclass, fields
 from datetime import datetime
 
-from sqlalchemy import ARRAY, BigInteger, Boolean, Column, DateTime, MetaData, Table, Text, Uuid, delete, exists, select
+from sqlalchemy import (
+    ARRAY,
+    BigInteger,
+    Boolean,
+    Column,
+    DateTime,
+    MetaData,
+    Table,
+    Text,
+    Uuid,
+    delete,
+    exists,
+    func,
+    select,
+)
 
 from chassis.database import Session
 from contracts.dead_letters import DROP, RETRY
@@ -86,10 +100,11 @@ def open_replays(session: Session, queues: list[str]) -> list[Replay]:
     return [Replay(*row) for row in session.execute(statement)]
 
 
-def was_repeated(session: Session, queue: str, since: datetime) -> bool:
-    """Return whether the owner has requested a range of the history after the time `since`."""
-    of_queue = exists().where(replays.c.queue == queue, replays.c.is_repeat, replays.c.requested_at > since)
-    return bool(session.execute(select(of_queue)).scalar_one())
+def load_last_repeat(session: Session, queue: str) -> datetime | None:
+    """Return when the owner last requested a range of the history, or None if they never have."""
+    of_queue = select(func.max(replays.c.requested_at)).where(replays.c.queue == queue, replays.c.is_repeat)
+    last: datetime | None = session.execute(of_queue).scalar_one()
+    return last
 
 
 def load_replay(session: Session, replay: str) -> Replay:

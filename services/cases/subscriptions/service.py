@@ -49,6 +49,11 @@ class SubscriptionEntrypoints(CasesBase):
         with self.transaction() as tx:
             commands.end_expired_subscriptions(tx.session)
 
+    @timer(interval=scaled(30))
+    def withhold_ratings(self) -> None:
+        with self.transaction() as tx:
+            commands.withhold_ratings(tx.session)
+
     @timer(interval=600, ends_things=True)
     def prune_subscriptions(self) -> None:
         with self.transaction() as tx:

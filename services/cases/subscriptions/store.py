@@ -37,6 +37,7 @@ from services.cases.subscriptions.domain import (
     Request,
     Subscription,
     patterns_of,
+    without_ratings,
 )
 from services.cases.subscriptions.filters import filter_from_dict, filter_to_dict
 
@@ -103,6 +104,7 @@ agreements = Table(
 _SUBSCRIPTION = tuple(subscriptions.c[field.name] for field in fields(Subscription))
 _AGREEMENT = tuple(agreements.c[field.name] for field in fields(Agreement))
 
+_IS_PARTNER = text("SELECT EXISTS (SELECT FROM filing_agreements WHERE partner = :owner)")
 _LOCK_OWNER = text("SELECT pg_advisory_xact_lock(hashtext('subscriptions'), hashtext(:owner))")
 
 
@@ -114,12 +116,34 @@ def lock_owner(session: Session, owner: str) -> None:
     session.execute(_LOCK_OWNER, {"owner": owner})
 
 
+def is_partner(session: Session, owner: str) -> bool:
+    """Return whether the owner files cases for people, or has done so under an agreement that has ended."""
+    return bool(session.execute(_IS_PARTNER, {"owner": owner}).scalar_one())
+
+
+def list_of_partners(session: Session) -> list[tuple[Subscription, list[str]]]:
+    """List the partners' active subscriptions that have an agreement about events, each with its saved patterns."""
+    statement = select(*_SUBSCRIPTION, subscriptions.c.patterns).where(
+        subscriptions.c.ended_at.is_(None),
+        subscriptions.c.agreement.is_not(None),
+        text("owner IN (SELECT partner FROM filing_agreements)"),
+    )
+    rows = session.execute(statement.order_by(subscriptions.c.owner, subscriptions.c.id))
+    return [(_made(Subscription, row), row.patterns) for row in rows]
+
+
+def _bound_patterns(session: Session, owner: str, wanted: EventFilter, agreement: str | None) -> list[str]:
+    """Return the patterns by which the relay binds a queue, and selects the events of its replays."""
+    patterns = patterns_of(wanted, agreement, owner)
+    return list(without_ratings(patterns, owner) if agreement and is_partner(session, owner) else patterns)
+
+
 def add(session: Session, request: Request, agreement: Agreement | None) -> Subscription:
     statement = insert(subscriptions).values(
         owner=request.owner.name,
         name=request.name,
         filter=filter_to_dict(request.filter),
-        patterns=list(patterns_of(request.filter, agreement.id if agreement else None, request.owner.name)),
+        patterns=_bound_patterns(session, request.owner.name, request.filter, agreement.id if agreement else None),
         delivery=request.delivery,
         start=request.start,
         agreement=agreement and agreement.id,
@@ -149,8 +173,8 @@ def keep_former(session: Session, subscription: Subscription) -> bool:
 
     Return False if the new filter selects the same events.
     """
-    queue = subscription.queue
-    values = {"id": subscription.id, "queue": queue.name, "patterns": list(queue.patterns)}
+    patterns = _bound_patterns(session, subscription.owner, subscription.filter, subscription.agreement)
+    values = {"id": subscription.id, "queue": subscription.queue.name, "patterns": patterns}
     return session.execute(_KEEP_FORMER, values).rowcount == 1
 
 
@@ -160,7 +184,7 @@ def change(session: Session, subscription: Subscription) -> None:
     session.execute(
         statement.values(
             filter=filter_to_dict(subscription.filter),
-            patterns=list(subscription.queue.patterns),
+            patterns=_bound_patterns(session, subscription.owner, subscription.filter, subscription.agreement),
             agreement=subscription.agreement,
             ends_at=subscription.ends_at,
         )
@@ -302,7 +326,7 @@ def _standing_agreement(grantee: str, reference: str) -> Update:
     )
 
 
-def _made(kind: type[T], row: Row[Any]) -> T:
-    values = dict(row._mapping)
+def _made(kind: type[T], row: Row[*tuple[Any, ...]]) -> T:
+    values = {field.name: row._mapping[field.name] for field in fields(kind)}
     values["filter"] = filter_from_dict(values["filter"])
     return kind(**values)

@@ -65,7 +65,9 @@ def act(
     """
     procedure = (procedure or standard(case.department)).at(case.department)
     parts = require_person(actor, case, name)
-    if versions is not None or not is_applicants(parts):
+    # a partner can do nothing with an ended case, and by trying versions it could count the entries about ratings
+    ignores_version = parts == [states.PARTNER] and case.status in states.ENDED
+    if not ignores_version and (versions is not None or not is_applicants(parts)):
         require_version(case, name, versions)
     refusal = refusal_by_state(actor, case, name, parts, procedure, named)
     if refusal is not None:

@@ -77,6 +77,8 @@ def refusal_by_state(
         return NotPermitted(name)
     if (case.status, name) not in TRANSITIONS or not _CONDITIONS.get(name, _always)(case, actor, procedure):
         return ActionNotAllowed(name, case.status)
+    if parts == [PARTNER] and name == "withdraw" and (case.status_before_correction or case.status) != states.SUBMITTED:
+        return ActionNotAllowed(name, case.status)
     if parts == [CLERK] and not _is_at_its_counter(case, actor, name):
         return NotPermitted(name)
     if action.of_step and not any(procedure.allows(step, case.status, name, part) for part in parts):

@@ -8,6 +8,7 @@ from datetime import date, datetime
 from typing import Any
 
 from contracts.actors import Actor
+from contracts.encounters import tells_opinion
 from contracts.events import CaseEvent
 from services.cases.work.states import RUNNING, SUBMITTED
 
@@ -28,7 +29,8 @@ class Case:
     `reach` says whether the request has reached the applicant (`work.reach`). It is None if a message has, and until
     something else is known.
 
-    `partner` is the organisation that has filed the case for the applicant, if one has. It hears of the case's events.
+    `partner` is the organisation that has filed the case for the applicant, if one has. It gets the case's events,
+    except those about ratings.
 
     If the case was filed at the counter `filed_hall` of a region that does not decide it, `papers` says where its
     papers are (`states.AT_HALL`, ...). `language` is the one that the applicant had chosen when they filed it.
@@ -155,12 +157,12 @@ class Change:
 
     def other_keys(self, event: CaseEvent) -> list[str]:
         """Return further routing keys for an event, for departments that have the case now or had it before this
-        change, and for the partner that has filed it.
+        change, and for the partner that has filed it. A partner never learns how its customer has rated.
 
         So a department to which a case was passed receives its events, including the one that takes the case away.
         """
         places = dict.fromkeys((*(self.before.places if self.before else ()), *self.case.places))
-        if self.case.partner is not None:
+        if self.case.partner is not None and not tells_opinion(event.type):
             places[self.case.partner, self.case.region] = None
         keys = (replace(event, department=department, region=region).routing_key for department, region in places)
         return [key for key in dict.fromkeys(keys) if key != event.routing_key]

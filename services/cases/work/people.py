@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from dataclasses import replace
 
 from contracts import regions
@@ -19,10 +20,18 @@ def is_program(actor: Actor) -> bool:
     return actor.subject == actor.client
 
 
-def official_of(system: str, staff_number: str) -> str:
+def official_of(system: str, staff_number: str, name: str) -> str:
     """Return the subject of an official in whose name a department's own system acts. No account and no client has a
-    slash in its subject."""
-    return f"{system}/{staff_number}"
+    slash in its subject.
+
+    It depends on the name, too, because departments reuse staff numbers, and an act must keep the name of who did it.
+    """
+    return f"{system}/{staff_number}/{hashlib.sha256(name.encode()).hexdigest()[:12]}"
+
+
+def post_of(official: str) -> str:
+    """Return `system/staff number` for the subject of an official. It is the same for all names of this number."""
+    return "/".join(official.split("/")[:2])
 
 
 def system_of(subject: str) -> str | None:
@@ -80,6 +89,11 @@ def filer_of(actor: Actor) -> Actor:
 def is_filer(subject: str) -> bool:
     """Return whether this is the account of a partner, and not that of a person."""
     return subject.startswith(f"{PARTNER}:")
+
+
+def is_partner(actor: Actor) -> bool:
+    """Return whether the actor is a partner's program, before or after `filer_of`."""
+    return actor.is_partner or is_filer(actor.subject)
 
 
 def has_filed(actor: Actor, case: Case) -> bool:

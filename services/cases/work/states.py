@@ -66,8 +66,8 @@ CLERK: Final = "clerk"
 OFFICER: Final = "officer"
 SUPERVISOR: Final = "supervisor"
 PARTNER: Final = "partner"
-"""An organisation that has filed the case for the applicant. It can hand in what is missing, but reads neither answers
-nor documents."""
+"""An organisation that has filed the case for the applicant. It can hand in what is missing, and withdraw a mistake
+until the acceptance. It reads neither answers nor documents."""
 ADVISER: Final = "adviser"
 """An officer who is asked for an opinion on the case (`services.cases.opinions`). They can read it, and do nothing else
 with it."""
@@ -160,7 +160,7 @@ ACTIONS: Final[dict[str, Action]] = {
     "return_papers": Action(
         by=(OFFICER,), events=(CasePapersReturned,), is_work=False, needs_note=True, needs_version=True
     ),
-    "withdraw": Action(by=(CITIZEN,), events=(CaseWithdrawn,)),
+    "withdraw": Action(by=(CITIZEN, PARTNER), events=(CaseWithdrawn,)),
     "lapse": Action(by=(SYSTEM,), events=(CaseLapsed,)),
     "reopen": Action(
         by=(OFFICER,), events=(CaseReopened,), at=EITHER, is_work=False, needs_note=True, needs_version=True

@@ -11,11 +11,13 @@ from services.identity.access_log.commands import note_act, note_look
 from services.identity.access_log.domain import Look
 from services.identity.assurance import PARTNER
 from services.identity.identifiers import store
+from services.identity.identifiers.opened import find_accounts
 from services.identity.limits import guard
 from services.identity.limits import store as limit_store
 from services.identity.limits.domain import PARTNER_NAMES, PARTNER_PERSON
 from services.identity.persons.cards import Card, read_card
 from services.identity.persons.opening import find_or_open
+from services.identity.text import is_same_name
 from services.identity.transaction import Call, Transaction
 
 OPENED: Final = "opened-by-partner"
@@ -41,6 +43,26 @@ def identify_for_partner(call: Call, id_number: object, name: object) -> dict[st
     return found
 
 
+def get_applicant_match(call: Call, id_number: object, name: object, applicant: str) -> bool:
+    """Return whether number and name are those of the account `applicant`, for whom a partner repeats a filing.
+
+    This opens no account and reveals nothing about anybody else, so it is safe after the partner's agreement has ended.
+    """
+    if not call.actor.is_partner:
+        raise NotPermitted("get_applicant_match")
+    card = read_card(id_number, name, _PLACE)
+    with call.transaction() as tx:
+        holders = find_accounts(tx.session, tx.keys.vault, [card.document]).get(card.document, [])
+        is_match = any(each.subject == applicant and is_same_name(each.name, card.name) for each in holders)
+        if is_match:
+            note_look(tx, _look(tx, applicant, access.LOOK_UP))
+        return is_match
+
+
+def _look(tx: Transaction, account: str, what: str) -> Look:
+    return Look.by(tx.actor, account, what, role=access.PARTNER, purpose=access.AUTOMATIC)
+
+
 def _identify(tx: Transaction, card: Card) -> dict[str, Any] | None:
     partner = str(tx.actor.organisation)
     limits = tx.keys.limits
@@ -53,12 +75,13 @@ def _identify(tx: Transaction, card: Card) -> dict[str, Any] | None:
     if found is None:
         # the partner has learned that the number has an account with another name
         holder = str(store.find(tx.session, tx.keys.vault, *card.document))
-        note_look(tx, Look.by(tx.actor, holder, access.LOOK_UP, role=access.PARTNER, purpose=access.AUTOMATIC))
+        note_act(tx, _look(tx, holder, access.LOOK_UP))
         return None
     limit_store.put_back(tx.session, tries)
     if found.is_new:
-        look = Look.by(tx.actor, found.subject, access.ACCOUNT, role=access.PARTNER, purpose=access.AUTOMATIC)
-        note_act(tx, replace(look, detail=OPENED))
+        note_act(tx, replace(_look(tx, found.subject, access.ACCOUNT), detail=OPENED))
+    else:
+        note_act(tx, _look(tx, found.subject, access.LOOK_UP))
     account = {
         "name": card.name,
         "is_name_confirmed": True,

@@ -85,6 +85,7 @@ class PersonEntrypoints(IdentityBase):
 
     prove_by_authority = rpc_with_call(by_authority.prove_by_authority)
     identify_for_partner = rpc_with_call(partners.identify_for_partner)
+    get_applicant_match = rpc_with_call(partners.get_applicant_match)
     get_id_number = rpc_in_transaction(own_data.get_id_number)
     get_known_facts = rpc_in_transaction(known_facts.get_known_facts)
 

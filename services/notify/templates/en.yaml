@@ -133,7 +133,7 @@ events:
   case.withdrawn:
     subject: "Your application has been withdrawn: {{ item }}"
     body: |
-      As you asked, your application for "{{ item }}" ({{ number }}) has been withdrawn. We no longer work on it.
+      Your application for "{{ item }}" ({{ number }}) has been withdrawn. We no longer work on it.
 
       You can apply again at any time.
 

@@ -131,7 +131,7 @@ events:
   case.withdrawn:
     subject: "您的申请已撤回：{{ item }}"
     body: |
-      按照您的意愿，“{{ item }}”的申请（申请编号 {{ number }}）已经撤回，不再办理。
+      “{{ item }}”的申请（申请编号 {{ number }}）已经撤回，不再办理。
 
       今后需要时，欢迎随时再次申请。
 

@@ -131,7 +131,7 @@ events:
   case.withdrawn:
     subject: "您的申請已撤回：{{ item }}"
     body: |
-      依照您的意願，「{{ item }}」的申請（申請編號 {{ number }}）已經撤回，不再辦理。
+      「{{ item }}」的申請（申請編號 {{ number }}）已經撤回，不再辦理。
 
       日後需要時，歡迎隨時再次申請。
 

@@ -1,0 +1,115 @@
+"""The table of limits in the API's guide has the numbers of the code, and refusals name them."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from chassis.limits import Rule
+from contracts import errors, files, filters
+from gateway import limits, security, server
+from gateway.files import fitting, inspection, multipart, receiving, zips
+from gateway.files.refusal import FileRefused
+from gateway.files.service import refusal
+from gateway.languages import CATALOGUES
+from gateway.problems import sentence
+from services.cases import forms
+from services.cases.attachments import domain as attachments
+from services.cases.drafts.domain import MOST_DRAFTS
+from services.cases.handling import notes
+from services.cases.lists import assigning, export
+from services.cases.progress.codes import PROGRESS_ADDRESS, PROGRESS_CASE
+from services.cases.results.limits import RESULT_DOWNLOAD, VERIFY_ADDRESS
+from services.cases.subscriptions import domain as subscriptions
+from services.identity.limits import domain as rates
+from services.rating.messages.writing import WRITING
+from services.rating.pictures.commands import SENDING
+from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
+
+KB, MB, MILLION = 2**10, 2**20, 10**6
+UNPACKED = (zips.MOST_UNPACKED // MB, zips.MOST_RATIO, zips.MOST_ENTRIES)
+PIXELS = (inspection.MOST_PIXELS_SENT // MILLION, inspection.MOST_PIXELS // MILLION)
+ROWS: dict[str, tuple[int | Rule, ...]] = {
+    "body, without files": (security.MAX_BODY,),
+    "headers": (security.MAX_HEADERS // KB, server.MAX_BESIDE_BODY // KB),
+    "a form, a draft's answers, or `granted`": (forms.MAX_BYTES // KB, forms.MAX_BYTES, forms.MAX_DEPTH),
+    "drafts of a person": (MOST_DRAFTS,),
+    "a `note`": (forms.MAX_NOTE,),
+    "internal notes on a case": (notes.MOST,),
+    "one assignment": (assigning.MOST, assigning.MOST_COLLEAGUES),
+    "one CSV export": (export.MOST_ROWS,),
+    "a file": (files.MAX_BYTES // MB,),
+    "a picture, which is made smaller": (files.MAX_SENT // MB, fitting.MOST_PAGES, *PIXELS),
+    "a DOCX or OFD when it is unpacked": UNPACKED,
+    "files of a document": (attachments.MOST_OF_A_DOCUMENT,),
+    "files of a draft or a case": (attachments.MOST_FILES, attachments.MOST_BYTES // MB),
+    "files in all drafts of a person": (attachments.MOST_UNFILED_BYTES // MB,),
+    "unfinished uploads of a person": (attachments.MOST_UPLOADING,),
+    "parts of a resumable upload": (attachments.MOST_PARTS,),
+    "other fields of a form with files": (multipart.MOST_FIELDS, multipart.MOST_TYPED // MILLION),
+    "an upload without data": (receiving.SILENCE_SECONDS,),
+    "subscriptions of an owner": (subscriptions.MOST_SUBSCRIPTIONS,),
+    "new subscriptions and changed filters": (subscriptions.MOST_NEW_SUBSCRIPTIONS,),
+    "a filter": (filters.MOST_VALUES, filters.MOST_PATTERNS),
+    "one change of a filter": (subscriptions.MOST_CHANGED,),
+    "replays of a subscription": (subscriptions.REPLAY_PAUSE.seconds, subscriptions.MOST_WAITING),
+    "a message or its answer": (limits.MAX_MESSAGE,),
+    "the comment of a rating": (limits.MAX_COMMENT,),
+    "messages of a person": (WRITING,),
+    "pictures of a person": (SENDING,),
+    "downloads of one result by one person": (RESULT_DOWNLOAD,),
+    "searches for a person by one member of staff": (rates.PERSON_SEARCH,),
+    "wrong progress codes": (PROGRESS_ADDRESS, PROGRESS_CASE),
+    "wrong codes of certificates": (VERIFY_ADDRESS,),
+    "wrong names from a partner": (rates.PARTNER_NAMES, rates.PARTNER_PERSON),
+    "wrong secrets of a client": (rates.CLIENT,),
+}
+
+
+def numbers_in(text: str) -> set[int]:
+    return {int(each.replace(",", "")) for each in re.findall(r"\d[\d,]*", text)}
+
+
+def test_the_guide_has_the_limits_of_the_code() -> None:
+    guide = (Path(__file__).parents[2] / "docs/api.md").read_text()
+    table = dict(re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", guide, re.MULTILINE))
+    expected = {row: {each.burst if isinstance(each, Rule) else each for each in ROWS[row]} for row in ROWS}
+    assert limits.MAX_DEPTH == forms.MAX_DEPTH
+    assert [row for row in ROWS if not expected[row] <= numbers_in(table[row])] == []
+
+
+def test_the_text_of_a_fault_names_the_limit_in_every_language() -> None:
+    too_large = refusal(FileRefused("too-large"), {"types": ["pdf"], "extension": "pdf", "most_bytes": 7 * MB})
+    faults = [
+        (forms.fault("", "maxBytes", forms.MAX_BYTES), {forms.MAX_BYTES, forms.MAX_BYTES // KB}),
+        (forms.fault("", "maxDepth", forms.MAX_DEPTH), {forms.MAX_DEPTH}),
+        (too_large.faults[0], {7}),
+        (forms.fault("", "file", "too-large"), {files.MAX_BYTES // MB, files.MAX_SENT // MB, fitting.MOST_PAGES}),
+        (forms.fault("", "file", "zip-bomb"), set(UNPACKED)),
+        (forms.fault("", "file.parts", attachments.MOST_PARTS), {attachments.MOST_PARTS}),
+    ]
+    texts = [(sentence(fault, say), numbers) for fault, numbers in faults for say in CATALOGUES.values()]
+    assert [text for text, numbers in texts if not numbers <= numbers_in(text)] == []
+    assert set(PIXELS) <= numbers_in(sentence(forms.fault("", "file", "image-size"), CATALOGUES["en"]))
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        *(errors.TooManyDrafts, errors.TooManyUploads, errors.TooManySubscriptions, errors.TooManyNewSubscriptions),
+        *(errors.TooManyWaiting, errors.ReplayTooSoon, errors.TooManyAttempts),
+    ],
+)
+def test_the_detail_of_a_refusal_names_the_limit(error: type[Exception]) -> None:
+    door = make_door(FakeRpc({"cases.get_case": error(47)}))
+    for language in CATALOGUES:
+        problem = door.get("/api/v1/cases/OH-1", headers=bearer() | {"Accept-Language": language}).json()
+        assert 47 in numbers_in(problem["detail"]), language
+
+
+def test_a_page_names_the_limit_too() -> None:
+    door = make_door(FakeRpc({"cases.list_items": errors.TooManyDrafts(47)}))
+    page = door.get("/?q=permit&lang=en", headers={"Accept": "text/html"})
+    assert CATALOGUES["en"]("problem.too-many-drafts.detail", limit=47) in page.text
