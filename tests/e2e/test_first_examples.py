@@ -28,6 +28,7 @@ ADDRESS = "HALL=http://127.0.0.1:8000"
 """How an example says where the platform is. The platform of the tests has another port."""
 
 ANSWERS = {
+    "case-system": {"status": "closed", "decision": "refused", "assigned": "me"},
     "cases": {"status": "accepted"},
     "drafts-and-documents": {"item": "elderly-card", "status": "submitted"},
     # the second entry of its history is the question to the source

@@ -14,7 +14,8 @@ import pytest
 from click.testing import CliRunner
 
 from departments import AccessRefused, ApiUnreachable, BrokerUnreachable, Conflict, Problem, sample
-from departments.sample import decide, main, open_database, save, send, take
+from departments.sample import decide, main, open_database, poll_photos, save, send, take
+from services.cases.work.states import ACTIONS
 from tests.integration.subscribing import event
 
 OFFICIAL = ("8017", "欧阳明")
@@ -27,6 +28,7 @@ class FakeApi:
     def __init__(self) -> None:
         self.cases: list[dict[str, Any]] = [FIRST]
         self.calls: list[tuple[str, str]] = []
+        self.actions: list[dict[str, Any]] = []
         self.answer: Callable[[str], dict[str, Any]] = lambda number: (
             FIRST
             | {
@@ -45,7 +47,8 @@ class FakeApi:
     def add_document(self, _: str, name: str, __: bytes, *, idempotency_key: str, **___: str) -> None:
         self.calls.append((idempotency_key, name))
 
-    def act_on_case(self, number: str, _: dict[str, Any], *, if_match: str, idempotency_key: str) -> dict[str, Any]:
+    def act_on_case(self, number: str, body: dict[str, Any], *, if_match: str, idempotency_key: str) -> dict[str, Any]:
+        self.actions.append(body)
         self.calls.append((idempotency_key, if_match))
         return self.answer(number)
 
@@ -118,6 +121,57 @@ def test_a_refused_decision_is_on_the_desk_again(database: sqlite3.Connection, a
     api.cases = [FIRST | {"sequence": 2}]
     take(database, api, replace(event(1), sequence=2))
     assert desk(database) == [("N-1", None)]
+
+
+def test_a_refusal_is_sent_with_its_reason_and_never_with_the_internal_note(
+    database: sqlite3.Connection, api: Any
+) -> None:
+    command = ["decide", "N-1", "accept_and_refuse", "--official", *OFFICIAL, "--note", "for colleagues"]
+    for wrong, option in (([], "--reason"), (["--reason", "x", "--details", "[1"], "--details")):
+        refused = CliRunner().invoke(main, [*command, *wrong])
+        assert (refused.exit_code, option in refused.output, desk(database)) == (2, True, [("N-1", None)])
+    assert CliRunner().invoke(main, [*command, "--reason", "Too young.", "--details", '{"seen": []}']).exit_code == 0
+    assert send(database, api)
+    official = {"id": "8017", "name": "欧阳明"}
+    assert api.actions == [{"action": "accept_and_refuse", "note": "Too young.", "seen": [], "official": official}]
+
+
+def test_it_knows_which_actions_need_a_reason() -> None:
+    needing = {name for name, action in ACTIONS.items() if action.needs_note}
+    # `missing` or an `appointment` may stand for the reason of these two
+    assert set(sample.NEED_REASON) == needing - {"request_correction", "suspend"} | {"accept_and_refuse"}
+
+
+def test_a_note_and_a_file_keep_their_keys_until_an_action_succeeds(
+    database: sqlite3.Connection, api: Any, tmp_path: Path
+) -> None:
+    paper = tmp_path / "extract.pdf"
+    paper.write_bytes(b"%PDF")
+
+    def keys(note: str, answer: Callable[[str], dict[str, Any]]) -> list[str]:
+        api.answer = answer
+        assert decide(database, "N-1", "accept", OFFICIAL, note, "register", paper)
+        send(database, api)
+        return [key for key, _ in api.calls[-3:]]
+
+    changed = refuse(Conflict(412, {"title": "Changed"}))
+    first, reworded = keys("seen", changed), keys("seen twice", changed)
+    again = keys("seen", lambda _: FIRST | {"status": "accepted", "sequence": 3})
+    assert [mine == before for mine, before in zip(reworded, first, strict=True)] == [False, True, False]
+    assert [mine == before for mine, before in zip(again, first, strict=True)] == [True, True, False]
+    assert set(keys("seen", changed)).isdisjoint(again)
+
+
+def test_the_desk_shows_that_a_photo_has_come(database: sqlite3.Connection, api: Any) -> None:
+    decide(database, "N-1", "ask_for_photo", OFFICIAL)
+    api.answer = lambda _: FIRST | {"sequence": 2, "photo": "requested"}
+    assert send(database, api)
+    assert "photo requested" in CliRunner().invoke(main, ["list"]).output
+    api.cases = [FIRST | {"sequence": 2, "photo": "arrived"}]
+    poll_photos(database, api)
+    assert "photo arrived" in CliRunner().invoke(main, ["list"]).output
+    api.list_cases = lambda **_: pytest.fail("no photo is awaited")
+    poll_photos(database, api)
 
 
 def test_a_fault_of_the_platform_is_no_refusal(database: sqlite3.Connection, api: Any) -> None:
