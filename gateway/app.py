@@ -51,7 +51,7 @@ from gateway.pages.work import COUNTS_SECONDS
 from gateway.place_picture import PlacePicture
 from gateway.problems import SERVICE_ERRORS
 from gateway.requests import BackToForm, Chosen, FaultBarrier, RequestContext, SharedLinks
-from gateway.routing import Addresses, under
+from gateway.routing import Addresses, SingleSlashes, under
 from gateway.rpc import Rpc
 from gateway.security import BodyLimit, HeaderLimit, PlainBodies, SameSitePosts, SecurityHeaders
 from gateway.sessions import Cookies, Seal, Visits, WebSessions
@@ -106,6 +106,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
         (CallerAddress, {"proxies": settings.proxy_networks}),
         (HeadLikeGet, {}),
         (RequestContext, {}),
+        (SingleSlashes, {}),
     )
     for middleware, options in layers:
         app.add_middleware(middleware, **options)

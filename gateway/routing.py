@@ -12,11 +12,14 @@ from urllib.parse import quote
 from fastapi import APIRouter
 from fastapi.routing import APIRoute
 from starlette.routing import BaseRoute, Match, compile_path
-from starlette.types import Receive, Scope, Send
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 _WORDS = 3
 """How many words at the beginning of a path are used to find its routes. `/api/v1/cases` has as many."""
 _OF_PROGRAMS = ("/api/", "/oauth/")
+_SLASHES = re.compile("//+")
+_PUNCTUATION = ".,;:!?)]>\"' 。，、；：！？）】》」』”’．"
+"""What is copied or typed with an address that stands in a sentence."""
 
 
 class Addresses(BaseRoute):
@@ -59,13 +62,14 @@ class Addresses(BaseRoute):
         return {method for route in self._at(path) or self._at(path.rstrip("/")) for method in route.methods or ()}
 
     def spelled(self, path: str) -> str | None:
-        """Return the right address of a page that somebody has typed in capitals, or with a slash too many or too few.
-        Return `None` if there is no such page.
+        """Return the right address of a page that somebody has typed in capitals, with a slash too many or too few, or
+        with the punctuation of a sentence. Return `None` if there is no such page.
 
         Parameters, such as a code, stay as they were typed. The result begins with a word of ours, so it never leads to
         another site.
         """
-        for typed in (path, path.rstrip("/"), f"{path}/"):
+        bare = path if path.startswith(_OF_PROGRAMS) else _SLASHES.sub("/", path).rstrip(f"{_PUNCTUATION}/")
+        for typed in (path, path.rstrip("/"), f"{path}/", bare, f"{bare}/"):
             for route in self._candidates(typed.lower()):
                 if "GET" in (route.methods or ()) and (found := _in_any_case(route.path_regex.pattern).match(typed)):
                     address = route.path_format.format(**found.groupdict())
@@ -81,6 +85,24 @@ class Addresses(BaseRoute):
         words = _words(path)
         near = [known for count in range(len(words) + 1) for known in self._by_beginning.get(words[:count], ())]
         return [route for _, route in sorted(near, key=lambda placed: placed[0])]
+
+
+class SingleSlashes:
+    """Middleware that merges repeated slashes in the addresses for programs. A client that joins a base URL and a path
+    often sends two, and many do not follow a redirect with their data.
+
+    It must come before all middleware that looks at the path.
+    """
+
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] == "http" and "//" in scope["path"]:
+            path = _SLASHES.sub("/", scope["path"])
+            if path.startswith((*_OF_PROGRAMS, "/.well-known/")):
+                scope.update(path=path, raw_path=quote(path).encode())
+        await self._app(scope, receive, send)
 
 
 def under(path: str, routers: Iterable[APIRouter]) -> Iterator[APIRoute]:

@@ -22,7 +22,15 @@ _FRAME = 32
 _OFFER = b"upgrade"
 """The header by which a client offers another protocol."""
 
-_REFUSAL = b"HTTP/1.1 431 Request Header Fields Too Large\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+_PROBLEM = (
+    b'{"type": "urn:onehall:problem:headers-too-large", "title": "The request headers are too large", "status": 431,'
+    b' "detail": "Request headers can have up to 32 KB, and up to 64 KB together with the address."}'
+)
+"""The problem is in English, because the language of the request has not been read."""
+_REFUSAL = (
+    b"HTTP/1.1 431 Request Header Fields Too Large\r\nContent-Type: application/problem+json\r\n"
+    b"Content-Length: %d\r\nConnection: close\r\n\r\n%s" % (len(_PROBLEM), _PROBLEM)
+)
 
 
 class _Parser(httptools.HttpRequestParser):

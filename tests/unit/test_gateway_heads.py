@@ -123,6 +123,25 @@ def test_an_address_leads_to_the_page_that_is_meant(method, typed, meant):
     assert answer.headers["location"] == meant
 
 
+@pytest.mark.bad_input("a page's address with the full stop of its sentence, or with two slashes")
+def test_the_punctuation_of_a_sentence_is_no_part_of_an_address():
+    door = make_door(FakeRpc())
+    meant = dict.fromkeys(("/progress.", "/progress。", "/Progress/).", "//progress", "/progress，"), "/progress")
+    meant |= {"/bulletins.": "/bulletins", "/items/elderly-card.": "/items/elderly-card"}
+    assert {typed: door.get(f"{BASE}{typed}", headers=PAGE).headers.get("location") for typed in meant} == meant
+
+
+@pytest.mark.bad_input("two slashes in an address of the API")
+def test_two_slashes_in_an_address_of_the_api_are_one():
+    rpc = FakeRpc({"cases.list_cases": {"items": [], "next": None}, "cases.add_reference": {"items": [], "next": None}})
+    door = make_door(rpc)
+    for path in ("//api/v1/cases", "/api/v1//cases"):
+        assert door.get(f"{BASE}{path}", headers=bearer()).status_code == 200
+        assert door.get(f"{BASE}{path}").status_code == 401
+        posted = door.post(f"{BASE}{path}/OH-1/references", json={"reference": "x"}, headers=bearer())
+        assert posted.status_code == 200
+
+
 @pytest.mark.attack("open redirect by an address that is typed, such as `//evil.example`")
 @pytest.mark.parametrize(
     "typed", ["//evil.example/", "//EVIL.example/progress", "//evil.example/%2e%2e/", "/\\evil.example/"]
