@@ -13,7 +13,7 @@ from contracts.errors import ActionNotAllowed, CaseChanged
 from services.cases import commands
 from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.handling import awaited_steps
+from services.cases.handling import awaited_steps, timing
 from services.cases.lists import worklist
 from services.cases.overview import at_counter
 from services.cases.overview import queries as overview
@@ -96,6 +96,11 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
     office.run_notice()
     assert office.told("reminder.step-due%") == []
     office.act("approve")
+
+
+def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
+    office.do(SYSTEM, timing.recount_former, Due(office.number, NOW, {}))
+    assert office.case()["case"]["due"]["state"] == "stopped"
 
 
 def test_the_lists_say_whose_turn_it_is(office):

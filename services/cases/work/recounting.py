@@ -12,6 +12,7 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.working_days import Calendar, day_of
+from contracts.actors import SYSTEM
 from contracts.events import CaseOverdue
 from services.cases.work import clock
 from services.cases.work.acting import begun
@@ -43,6 +44,9 @@ def recount(
     Nobody gets less time than before. What was reported too early is taken back. The applicant's last day follows a new
     calendar, because afterwards the whole case counts as counted by it.
     """
+    if procedure.awaited(case.step, case.status):
+        # the trigger takes every accepted case whose clock has stopped for a mistake, but this one waits rightly
+        return Change(case, (), SYSTEM, before=case)
     entries = list(history)
     counted = _replayed(case, entries, procedure, calendar)
     moved = replace(case, **{name: getattr(counted, name) for name in _COUNTED})
