@@ -109,6 +109,9 @@ class Register:
         address = {"addressee": "Wang", "street": "1 Long Road", "region": "Town", "postal_code": "1", "country": "DE"}
         return {subject: address for subject in subjects if self.people[subject].letter}
 
+    def case_addresses(self, numbers: Collection[str], printer: Mapping[str, str | None]) -> dict[str, str]:
+        return {number: "广安区思源大道2号" for number in numbers if self.cases[number].has_postal_address}
+
 
 class Town(Office):
     """Tells people about their cases by email, text message, letter and WeChat. `told` is what has reached them, except
@@ -156,13 +159,17 @@ class Town(Office):
         with self.database.transaction() as session:
             return choices.get(session, person, ZONE)
 
-    def tell(self, person: str, event: str, number: str = "", state: str = "accepted", decision: str = "") -> str:
+    def tell(
+        self, person: str, event: str, number: str = "", state: str = "accepted", decision: str = "", **more: Any
+    ) -> str:
         """Let something happen to a case, whose state is `state` from now on. Tell the applicant, and return the number
-        of the case."""
+        of the case. `more` are other fields of its `Standing`."""
         number = number or str(uuid.uuid4())
-        self.register.cases[number] = Standing(state, decision=decision or None, department="civil-affairs")
+        self.register.cases[number] = Standing(state, decision=decision or None, department="civil-affairs", **more)
         self.last_event = str(uuid.uuid4())
-        notice = store.Notice(self.last_event, event, person, datetime.now(UTC), number, "elderly-card")
+        notice = store.Notice(
+            self.last_event, event, person, datetime.now(UTC), number, "elderly-card", answer_by=more.get("answer_by")
+        )
         with self.database.transaction() as session:
             store.tell(session, notice, NEWS_CHANNELS)
         self.look()

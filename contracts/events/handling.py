@@ -193,6 +193,12 @@ class WorkAppointmentOff(WorkNotice):
     type = "work.appointment-off"
 
 
+class WorkCallWanted(WorkNotice):
+    """A request has not reached the applicant. The case does not lapse until staff have recorded a call."""
+
+    type = "work.call-wanted"
+
+
 class OpinionWanted(WorkNotice):
     """Somebody asks an officer or a department for an opinion on a case, and keeps the case."""
 

@@ -33,6 +33,17 @@ class StandingQuestion(Body):
     numbers: list[Code] = Field(min_length=1, max_length=100)
 
 
+class CaseLettersQuestion(Body):
+    numbers: list[Code] = Field(min_length=1, max_length=100)
+    printer: Printer
+
+
+class ReachedReport(Body):
+    reached: list[Code] = Field(max_length=100, description="the cases whose latest request has reached the applicant")
+    unreached: list[Code] = Field(max_length=100, description="the cases whose latest request has reached nobody")
+    pending: list[Code] = Field(max_length=100, description="the cases for which a message with it still waits")
+
+
 class UnreachableMail(Body):
     subject: Code
     written_at: Text = Field(

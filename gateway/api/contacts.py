@@ -8,10 +8,12 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.callers import ContactsActor, Services
 from gateway.api.contact_schemas import (
+    CaseLettersQuestion,
     ContactsQuestion,
     GoneEndpoints,
     LettersQuestion,
     PhoneReply,
+    ReachedReport,
     StaffQuestion,
     StandingQuestion,
     UnreachableMails,
@@ -60,6 +62,23 @@ async def list_standing(services: Services, actor: ContactsActor, question: Stan
     if messages:
         found |= await services.by(actor).call(rating.list_message_standing, messages)
     return JSONResponse(found)
+
+
+@router.post("/contacts/cases/letters", response_model=dict[str, str])
+async def list_addresses_of_cases(services: Services, actor: ContactsActor, question: CaseLettersQuestion) -> Response:
+    """Get the postal addresses that belong to cases, for letters to applicants whose accounts have none."""
+    printer = question.printer.model_dump()
+    return JSONResponse(await services.by(actor).call(cases.list_postal_addresses, question.numbers, printer))
+
+
+@router.post("/contacts/cases/reached", status_code=204, response_class=Response)
+async def report_reached(services: Services, actor: ContactsActor, report: ReachedReport) -> Response:
+    """Report whether requests have reached the applicants, for 100 cases at most. A case does not lapse while its
+    request has not."""
+    results = ((True, report.reached), (False, report.unreached), (None, report.pending))
+    reached = {number: result for result, numbers in results for number in numbers}
+    await services.by(actor).call(cases.report_reached, reached)
+    return Response(status_code=204)
 
 
 @router.post("/contacts/unreachable", status_code=204)

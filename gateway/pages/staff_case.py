@@ -117,6 +117,8 @@ def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], poste
         "assigned_name": file["assigned_name"],
         "system": system,
         "undoable": file.get("undoable"),
+        "call": file.get("call"),
+        "call_note": text_in(posted, "call_note"),
         # the documents to which a file can move
         "slots": [*case_work.documents_of(file, page.say)] if file.get("moves_files") else [],
         "second_officer": waiting,

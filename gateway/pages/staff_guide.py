@@ -98,6 +98,7 @@ GROUPS: Final = (
                 alone="sure.revoke-button",
             ),
             _at_work("lacking", note="staff-case.note", correction="action.request_correction"),
+            _at_work("unreached", tab="work.shown-to-call", informed="call.informed", attempted="call.attempted"),
             _at_work("later", other=_OTHER, accept="action.accept_provisionally"),
             _at_work("not-ours", other=_OTHER, transfer="action.transfer", delegate="action.delegate"),
             _at_work("advice", ask="opinion.ask", send="opinion.send-question"),

@@ -26,10 +26,13 @@ router = APIRouter(prefix="/work")
 
 A_PAGE = 50
 DONE = "done"
-SHOWN = ("all", "mine", "unassigned", "overdue", "waiting", "to-check", "to-confirm", "opinions", "escalated", DONE)
+SHOWN = (
+    *("all", "mine", "unassigned", "overdue", "waiting", "to-call"),
+    *("to-check", "to-confirm", "opinions", "escalated", DONE),
+)
 NOT_ASSIGNED = ("to-check", "to-confirm", "opinions", DONE)
 """The worklists that have more than open cases of the department. Nobody can be assigned to these."""
-IF_ANY = ("to-confirm", "opinions")
+IF_ANY = ("to-call", "to-confirm", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
 FORMER = ("late",)
 """Names of worklists that have no tab any more. Old addresses may still contain them."""

@@ -32,6 +32,7 @@ from services.cases.joint import queries as joint
 from services.cases.named import named_view
 from services.cases.opinions import queries as opinions
 from services.cases.opinions.commands import may_ask
+from services.cases.reaching.queries import call_view
 from services.cases.repeats import queries as repeats
 from services.cases.results import photos
 from services.cases.results import queries as result_queries
@@ -285,6 +286,7 @@ def _for_staff(
         "differs_from_account": list(found.differing),
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),
+        "call": call_view(tx, case),
         "decisions": [name for name in deciding.DECISIONS if deciding.acts_to(name, tx.actor, case, item.procedure)],
     }
 

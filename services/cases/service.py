@@ -51,6 +51,8 @@ from services.cases.partners.views import hide_ratings
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.prefilling.service import PrefillingEntrypoints
 from services.cases.progress.service import ProgressEntrypoints
+from services.cases.reaching import commands as reaching
+from services.cases.reaching.service import ReachingEntrypoints
 from services.cases.references.commands import add_reference
 from services.cases.references.domain import require_reference
 from services.cases.registries.metrics import registry_question_oldest_seconds
@@ -90,6 +92,7 @@ class CasesService(
     OpinionEntrypoints,
     OverviewEntrypoints,
     ProgressEntrypoints,
+    ReachingEntrypoints,
     ReminderEntrypoints,
     RepeatEntrypoints,
     ResultEntrypoints,
@@ -429,6 +432,7 @@ class CasesService(
         if ended:
             evidence_commands.follow(tx, ended)
             opinions.follow(tx, ended)
+            reaching.follow_clock(tx, ended)
 
     @on_due(timing.RECOUNT)
     def on_recount(self, session: Session, due: Due) -> None:

@@ -45,6 +45,9 @@ waits for this."""
 TEXT_REFUSED: Final = "text"
 """The first word of `last_error` for a message whose text a provider has refused."""
 
+LONG_OUTAGE: Final = "away too-long"
+"""The `last_error` of a message that has left its channel, because no provider has worked there for a day."""
+
 
 _LOCKS = 7_251_011
 """The first of the two numbers that name an advisory lock on failed news. It only has to differ from that of other such
@@ -127,11 +130,12 @@ _SETTLE_LISTED = text(
 _WAIT = text(
     """
     UPDATE deliveries AS d
-    SET status = 'pending', attempts = 0, next_attempt_at = now() + make_interval(secs => :wait)
+    SET status = 'pending', attempts = 0,
+        next_attempt_at = now() + make_interval(secs => CASE WHEN d.last_error = :outage THEN 0 ELSE :wait END)
     FROM deliveries AS given_up
     WHERE given_up.id = ANY (CAST(:ids AS uuid[]))
       AND d.event_id = given_up.event_id AND d.recipient = given_up.recipient
-      AND d.event <> :digest AND d.status = 'failed' AND d.last_error LIKE 'text %'
+      AND d.event <> :digest AND d.status = 'failed' AND (d.last_error LIKE 'text %' OR d.last_error = :outage)
       AND d.channel <> ALL (CAST(:extra AS text[]))
       AND NOT EXISTS (
           SELECT FROM deliveries AS other
@@ -156,7 +160,7 @@ def hold(session: Session, failing: Sequence[str]) -> None:
 
 def fall_back(session: Session, given_up: Sequence[str], away: Collection[str] = ()) -> None:
     """Send news that could not be delivered on the next channel that has a provider and is not `away`. If there is none
-    left, and the text was refused, the news waits until the text is corrected. Otherwise, nothing happens.
+    left, the news waits where it may still arrive: until a refused text is corrected, or until an outage is over.
 
     A letter is sent without having been chosen only if the person must do something.
     """
@@ -164,14 +168,14 @@ def fall_back(session: Session, given_up: Sequence[str], away: Collection[str] =
     listed = {"digest": DIGEST, "passing": events_of([PROGRESS])}
     which = {"ids": list(given_up), "channels": list(FALLBACKS), "away": list(away)}
     session.execute(_FALL_BACK, traits | listed | which)
-    _wait_for_text(session, given_up)
+    _wait_for_repair(session, given_up)
 
 
-def _wait_for_text(session: Session, given_up: Sequence[str]) -> None:
-    """Let news whose text was refused wait until this text is corrected, unless it was sent on another channel.
+def _wait_for_repair(session: Session, given_up: Sequence[str]) -> None:
+    """Let news wait again whose text was refused or whose provider was down, unless it goes on another channel.
     `given_up` has the ids of its deliveries."""
     values = {"ids": list(given_up), "wait": TEXT_SECONDS, "extra": list(EXTRA_CHANNELS), "digest": DIGEST}
-    session.execute(_WAIT, values)
+    session.execute(_WAIT, values | {"outage": LONG_OUTAGE})
 
 
 def is_over(delivery: str) -> str:
@@ -191,3 +195,20 @@ def is_over(delivery: str) -> str:
         LIMIT 1
     ), false)
     """  # noqa: S608 - no value of a user is in it
+
+
+def has_left_digest(listed: str) -> str:
+    """Return an SQL condition that is true if news that a digest lists has gone on another channel, or will. So has
+    progress of a case whose later progress has (`fall_back`). `listed` is the name of its row in the statement."""
+    passing, extra = (", ".join(f"'{word}'" for word in words) for words in (events_of([PROGRESS]), EXTRA_CHANNELS))
+    return f"""
+    EXISTS (
+        SELECT FROM deliveries AS same JOIN deliveries AS other USING (event_id, recipient)
+        WHERE same.listed_in = {listed}.listed_in AND other.listed_in IS NULL
+          AND other.status <> 'failed' AND other.channel NOT IN ({extra})
+          AND (
+              same.id = {listed}.id OR same.number = {listed}.number AND same.created_at >= {listed}.created_at
+              AND same.event IN ({passing}) AND {listed}.event IN ({passing})
+          )
+    )
+    """

@@ -48,6 +48,11 @@ class Contact:
     which does not say so. This happens during an upgrade."""
     department: str | None = None
 
+    @property
+    def has_address(self) -> bool:
+        """Whether the account has an email address or a phone number. If not, the addresses of a case are used."""
+        return bool(self.email or self.phone)
+
     def address_of(self, channel: Channel) -> str:
         """Return the person's address on a channel, such as their phone number. It is empty if they have none."""
         return str(getattr(self, channel.address))
@@ -111,6 +116,26 @@ class Directory:
         except (httpx2.HTTPError, ValueError, TypeError) as error:
             # without the text of the error, which may repeat the answer
             raise DirectoryUnavailable(f"postal addresses: {type(error).__name__}") from error
+
+    def case_addresses(self, numbers: Collection[str], printer: Mapping[str, str | None]) -> dict[str, str]:
+        """Return the postal addresses that belong to these cases, each in one line. Raise `DirectoryUnavailable`."""
+        try:
+            question = {"numbers": sorted(numbers), "printer": dict(printer)}
+            return dict(self._api.post("/api/v1/contacts/cases/letters", question).raise_for_status().json())
+        except (httpx2.HTTPError, ValueError, TypeError) as error:
+            raise DirectoryUnavailable(f"addresses of cases: {type(error).__name__}") from error
+
+    def report_reached(self, results: Mapping[str, str]) -> None:
+        """Report for at most 100 cases whether their requests are `reached`, `unreached` or `pending`. Raise
+        `DirectoryUnavailable`."""
+        report = {
+            result: [number for number in results if results[number] == result]
+            for result in ("reached", "unreached", "pending")
+        }
+        try:
+            self._api.post("/api/v1/contacts/cases/reached", report).raise_for_status()
+        except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
+            raise DirectoryUnavailable(f"reached: {type(error).__name__}") from error
 
     def staff_of(self, role: str, department: str | None, region: str | None) -> list[str]:
         """Return the accounts of all staff who have this role. If `department` or `region` is given, only staff from
@@ -240,6 +265,8 @@ def _standing(fields: dict[str, Any], names: Mapping[str, str]) -> Standing:
         handled_by=fields.get("handled_by"),
         decision=fields.get("decision"),
         named=fields.get("named") or "",
+        phone=fields.get("phone") or "",
+        has_postal_address=bool(fields.get("has_postal_address")),
         appointment=_appointment(fields.get("appointment")),
         step=fields.get("step"),
         helpers={event: name for event, name in helpers.items() if name},

@@ -14,7 +14,7 @@ from chassis.rpc import rpc
 from chassis.schedule import Due
 from chassis.timer import on_due, timer
 from contracts.envelope import Envelope
-from services.notify import callbacks, commands, invitations, metrics, queries, receipts, threads, tracking
+from services.notify import callbacks, commands, invitations, metrics, queries, reached, receipts, threads, tracking
 from services.notify.bulletins.service import BulletinEntrypoints
 from services.notify.choices import commands as choices
 from services.notify.choices import digests, topics
@@ -58,7 +58,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
     @on_event(
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
         *("work.opinion-wanted", "work.opinion-given", "work.opinion-missed", "work.opinion-ended"),
-        "work.appointment-off",
+        *("work.appointment-off", "work.call-wanted"),
     )
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:
         escalations.tell_of_work(session, envelope, self._mornings)
@@ -82,6 +82,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
     @on_event(*topics.REMINDERS)
     def on_reminder(self, session: Session, envelope: Envelope) -> None:
         commands.remind(session, envelope)
+
+    @timer(interval=15)
+    def report_reached(self) -> bool:
+        return reached.report_changes(self.database, directory_of(self.settings).report_reached)
 
     @on_event(*topics.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:

@@ -14,6 +14,8 @@ from chassis.database import Database, Session
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.notify.choices.store import LISTED_WORK
+from services.notify.choices.topics import DIGEST
+from services.notify.deliveries import has_left_digest
 from services.notify.domain import EXTRA_CHANNELS, MAIL
 from services.notify.sender.refused_texts import list_refused
 from services.notify.wording import CODE, NOTICE, RECOVERY, REQUEST, TAKEN
@@ -61,13 +63,18 @@ _GIVEN_UP = """
     -- a refused text is listed once by itself, and its news was sent on another channel
     AND last_error NOT LIKE 'text %'
 """
-_UNTOLD = """
+_UNTOLD = f"""
     NOT EXISTS (
         SELECT FROM deliveries AS other
         WHERE other.event_id = deliveries.event_id AND other.recipient = deliveries.recipient
             AND other.status <> 'failed' AND other.channel <> ALL (CAST(:extra AS text[]))
     )
-"""
+    -- what goes on another channel is not the digest, but the news in it
+    AND (deliveries.event <> '{DIGEST}' OR EXISTS (
+        SELECT FROM deliveries AS listed
+        WHERE listed.listed_in = deliveries.event_id AND NOT {has_left_digest("listed")}
+    ))
+"""  # noqa: S608 - no value is in it
 
 # a message in the inbox counts as sent when it is written
 _FIND = text(

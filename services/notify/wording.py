@@ -68,6 +68,7 @@ class Standing:
     - `named`: a part of the name of whom the case is about. Parents apply for each of their children.
     - `appointment`: the one for which the case is suspended.
     - `step`: the name of the step that the applicant has to confirm. Empty if there is none, and None if it is unknown.
+    - `phone`, `has_postal_address`: the addresses that belong to the case, for an account that has none.
     """
 
     status: str
@@ -90,6 +91,8 @@ class Standing:
     appointment: Appointment | None = None
     step: ItemNames | None = None
     helpers: Mapping[str, str] = field(default_factory=dict)
+    phone: str = ""
+    has_postal_address: bool = False
 
 
 SHARED: Final = "work.shared"
@@ -114,7 +117,7 @@ class Topic:
 
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `standing`, because a message there keeps its
-    text when the case changes.
+    text when the case changes. `is_without_sign_in` says that the recipient may be unable to sign in.
     """
 
     event: str
@@ -122,6 +125,7 @@ class Topic:
     item: str | None
     department: str | None = None
     standing: Standing | None = None
+    is_without_sign_in: bool = False
 
     def link(self, base_url: str) -> str:
         if self.event.startswith("draft."):
@@ -138,7 +142,7 @@ class Topic:
             return f"{base_url}/work?shown={_WORKLISTS[self.event]}"
         if not self.is_of_case:
             return f"{base_url}/{'work/' if self.event == 'message.escalated' else ''}messages/{self.number}"
-        return f"{base_url}/{self._page}"
+        return _progress(self, base_url) if self.is_without_sign_in else f"{base_url}/{self._page}"
 
     @property
     def _page(self) -> str:

@@ -31,6 +31,7 @@ from services.cases.catalogue.files import shipped
 from services.cases.commands.rating import enter_rating
 from services.cases.partners import commands as agreements
 from services.cases.partners.domain import FilingAgreement
+from services.cases.reaching import commands as reaching
 from services.cases.subscriptions import commands as subscriptions
 from services.cases.subscriptions import webhooks
 from services.cases.work import acting
@@ -492,3 +493,14 @@ def test_a_filing_for_somebody_calls_identity_once(town: Town) -> None:
         town.bank.post("/cases", **filing)
     assert town.identity_calls() == ["identity.identify_for_partner"]
     assert len(statements) <= 16
+
+
+def test_a_partner_counts_as_reached_while_its_agreement_lasts(town: Town) -> None:
+    number = town.bank.post("/cases", **town.filing(new_id_number()))["number"]
+    officer = Actor("dan", "web", roles=("officer",), department=shipped().get(ITEM).department)
+    with opened(town.database, actor=officer) as tx:
+        commands.act_on_case(tx, number, "request_correction", note="a lease")
+    for days, reach in ((0, None), (2, "unreached")):
+        with opened(town.database, now=datetime.now(UTC) + timedelta(days=days)) as tx:
+            reaching.note_delivery(tx, number, is_reached=False)
+            assert store.load_case(tx.session, number).reach == reach

@@ -9,11 +9,15 @@ from sqlalchemy import text
 
 from chassis import schedule
 from contracts.actors import Actor
-from contracts.errors import InvalidInput, NotPermitted
+from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
+from services.cases import queries as case_queries
 from services.cases.application import Application
 from services.cases.catalogue.files import shipped
+from services.cases.handling import timing
+from services.cases.lists import worklist
 from services.cases.progress import queries
+from services.cases.reaching import commands as reaching
 from services.cases.reminders import commands as reminders
 from services.cases.results import commands as results
 from services.cases.results.domain import REVOCATION_REASONS
@@ -67,6 +71,37 @@ class Hall:
         with self.database.transaction() as session:
             bodies = session.execute(query, {"account": f"%{self.citizen.subject}%"}).scalars()
             return [(event["type"], event["data"].get("until")) for event in map(json.loads, bodies)]
+
+    def report(self, number, *, is_reached, at=NOW, actor=NOTIFY):
+        with opened(self.database, actor=actor, now=at) as tx:
+            for each in reaching.list_affected(tx, {number: is_reached}):
+                reaching.note_delivery(tx, each, is_reached=is_reached)
+
+    def record_call(self, number, outcome, note=None, at=NOW, actor=OFFICER):
+        with opened(self.database, actor=actor, now=at) as tx:
+            reaching.record_call(tx, number, outcome, "Called.", note)
+
+    def state_on(self, number, day):
+        """Run the clock of a case on this day. Return its status and the applicant's last day."""
+        with opened(self.database, now=morning(day)) as tx:
+            case = timing.pass_time(tx, schedule.Due(number, tx.now, {}))
+            reaching.follow_clock(tx, case)
+        return case.status, case.answer_by
+
+    def calls_wanted(self, number):
+        query = text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'work.call-wanted%' AND body LIKE :number")
+        with self.database.transaction() as session:
+            return session.execute(query, {"number": f"%{number}%"}).scalar_one()
+
+    def to_call(self):
+        with opened(self.database, actor=OFFICER, now=NOW) as tx:
+            work = worklist.list_work(tx, "to-call", None, None, None)
+        assert work["counts"]["to-call"] == len(work["items"])
+        return [each["number"] for each in work["items"] if each["needs_call"]]
+
+    def file(self, number, actor=OFFICER):
+        with opened(self.database, actor=actor, now=NOW) as tx:
+            return case_queries.get_case_file(tx, number)
 
     def standing(self, *numbers, actor=NOTIFY):
         with opened(self.database, actor=actor) as tx:
@@ -214,3 +249,94 @@ def test_only_the_program_that_tells_people_may_ask_how_any_case_stands(hall):
             hall.standing(number, actor=actor)
     with pytest.raises(InvalidInput):
         hall.standing(*[number] * (queries.MOST_STANDING + 1))
+
+
+# Requests that reach nobody
+
+WAITS = "correction_requested"
+
+
+@pytest.mark.parametrize(("outcome", "note"), [("informed", None), ("attempted", "Monday and Tuesday, no answer")])
+def test_a_case_does_not_lapse_until_the_call_is_recorded(hall, outcome, note):
+    number = hall.submit()
+    hall.act(number, "request_correction", details=ASKED)
+    for _ in range(2):
+        hall.report(number, is_reached=False)
+    assert (hall.calls_wanted(number), number in hall.to_call()) == (1, True)
+    phone = CATALOGUE.get("residence-permit").description["example"]["telephone"]
+    assert hall.file(number)["call"]["phone"] == phone
+    assert "call" not in hall.file(number, hall.citizen)
+
+    assert hall.state_on(number, date(2026, 3, 23)) == (WAITS, date(2026, 4, 6))
+    assert hall.calls_wanted(number) == 2, "the officer is asked again"
+
+    for _ in range(2):
+        hall.record_call(number, outcome, note, at=morning(date(2026, 4, 1)))
+    assert [each["text"] for each in hall.file(number)["notes"]] == [f"Called.\n{note}" if note else "Called."]
+    hall.report(number, is_reached=False)
+    assert number not in hall.to_call(), "a reminder that fails changes nothing"
+    assert hall.state_on(number, date(2026, 4, 15)) == (WAITS, date(2026, 4, 15))
+    assert hall.state_on(number, date(2026, 4, 16)) == ("lapsed", None)
+
+
+def test_a_message_that_arrives_late_starts_the_time_and_one_in_time_changes_nothing(hall):
+    late, in_time = hall.submit(), hall.submit()
+    for each in (late, in_time):
+        hall.act(each, "request_correction", details=ASKED)
+    hall.report(late, is_reached=False)
+    for each in (late, in_time):
+        hall.report(each, is_reached=True, at=morning(date(2026, 3, 18)))
+    assert hall.state_on(in_time, date(2026, 3, 21)) == ("lapsed", None)
+    assert hall.state_on(late, date(2026, 3, 21)) == (WAITS, date(2026, 4, 1))
+    assert hall.state_on(late, date(2026, 4, 2)) == ("lapsed", None)
+
+
+def test_a_message_that_still_waits_needs_no_call_and_lets_no_case_lapse(hall):
+    stuck, sent = hall.submit(), hall.submit()
+    for each in (stuck, sent):
+        hall.act(each, "request_correction", details=ASKED)
+        hall.report(each, is_reached=None)
+    hall.report(sent, is_reached=True, at=NOW + timedelta(hours=20))
+    assert (hall.calls_wanted(stuck), stuck in hall.to_call()) == (0, False)
+    assert hall.state_on(sent, date(2026, 3, 21)) == ("lapsed", None)
+    assert hall.state_on(stuck, date(2026, 3, 21))[0] == WAITS
+    assert (hall.calls_wanted(stuck), stuck in hall.to_call()) == (1, True)
+
+
+def test_a_call_counts_for_one_request_only(hall):
+    number = hall.submit()
+    asked = {"missing": [{"text": "a lease"}]}
+    hall.act(number, "request_correction", details=asked)
+    hall.report(number, is_reached=False)
+    hall.record_call(number, "informed")
+    hall.act(number, "correct", hall.citizen)
+    hall.act(number, "request_correction", details=asked)
+    hall.report(number, is_reached=False)
+    assert number in hall.to_call()
+
+
+@pytest.mark.parametrize(("seen", "is_held"), [(None, True), (["identity-card", "photo"], False)])
+def test_a_provisional_acceptance_is_held_too_unless_the_applicant_was_at_the_counter(hall, seen, is_held):
+    number = hall.submit()
+    details = {"missing": [{"document": "ground-proof"}]} | ({"seen": seen} if seen else {})
+    hall.act(number, "accept_provisionally", CLERK, details=details)
+    hall.report(number, is_reached=False)
+    assert hall.state_on(number, date(2026, 6, 1))[0] == ("provisionally_accepted" if is_held else "lapsed")
+
+
+def test_only_the_sender_reports_and_only_staff_of_the_case_record_a_call(hall):
+    number = hall.submit()
+    hall.act(number, "request_correction", details=ASKED)
+    with pytest.raises(ActionNotAllowed):
+        hall.record_call(number, "informed")
+    with pytest.raises(NotPermitted):
+        hall.report(number, is_reached=False, actor=hall.citizen)
+    hall.report(number, is_reached=False)
+    stranger = Actor(subject="eve", client="web", roles=("officer",), department="health")
+    for actor, error in ((hall.citizen, NotPermitted), (stranger, NotFound)):
+        with pytest.raises(error):
+            hall.record_call(number, "informed", actor=actor)
+    for outcome in ("attempted", "unreached"):
+        with pytest.raises(InvalidInput):
+            hall.record_call(number, outcome, " ")
+    assert number in hall.to_call()

@@ -19,13 +19,18 @@ from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput
 from gateway.files.store import FileStore
 from services.cases import commands, queries
+from services.cases import store as cases
 from services.cases.attachments import commands as attachments
 from services.cases.cross_region import places
+from services.cases.documents import outstanding
 from services.cases.handling import staff, timing
 from services.cases.lists import queries as lists
+from services.cases.progress.queries import list_standing
+from services.cases.reaching import commands as reaching
+from services.cases.reaching.queries import list_postal_addresses
 from services.cases.references.store import find_cases
 from tests.command_line import call_command
-from tests.former_systems import TABLES, FormerSystem, when
+from tests.former_systems import TABLES, FormerSystem, as_csv, when
 from tests.integration.identity_driver import BASE, COOKIE_KEY
 from tests.processes import wait_until
 from tests.seals import KEY
@@ -215,6 +220,68 @@ def test_a_case_without_needed_answers_is_approved_after_a_correction(run, syste
     example = SHIPPED.get("residence-permit").description["example"]
     act(applicant, "correct", form=example | case["form"])
     act(OFFICER, "approve")
+
+
+SENDER = Actor("notify", "notify", scopes=("contacts",))
+
+
+def as_one_list(system):
+    """Let the system export a single list, with all columns that its rows have."""
+    listed = system.tables[ACCEPT]
+    columns = list(dict.fromkeys(name for row in listed for name in row))
+    system.files = lambda encoding="utf-8": {"list.csv": as_csv(columns, listed).encode(encoding)}
+    return system
+
+
+def test_the_phone_and_address_of_the_list_belong_to_the_case_and_to_no_account(
+    run, system, number, seeded, cases_database
+):
+    # the phone is a relative's, so the form does not get it
+    system.add(number, state="accepted", contact_name="欧阳明", contact_mobile="138 0000 0123")
+    system.add(f"{number}-2", state="accepted", contact_mobile="无", address="/")
+    listed = run(as_one_list(system))[1]
+
+    def read(here):
+        with opened(cases_database, actor=SENDER, places=places.read()) as tx:
+            printer = {"subject": OFFICER.subject, "department": OFFICER.department}
+            return list_standing(tx, [here])[here]["phone"], list_postal_addresses(tx, [here], printer).get(here)
+
+    assert read(listed[number]) == ("+8613800000123", "广安区思源大道2号")
+    assert read(listed[f"{number}-2"]) == ("", None)
+    ((account,),) = rows(cases_database, "SELECT applicant FROM cases WHERE number = :n", n=listed[number])
+    assert rows(seeded, "SELECT FROM identifiers WHERE subject = :s AND kind = 'phone'", s=account) == []
+    looks = "SELECT FROM outbox WHERE body LIKE :account AND body LIKE '%\"eve\"%'"
+    assert rows(cases_database, looks, account=f"%{account}%"), "the access log names who prints the letter"
+    system.tables[ACCEPT][0]["contact_mobile"] = "13800000456"
+    run(system)
+    assert read(listed[number])[0] == "+8613800000456"
+
+
+def test_a_column_or_the_officer_says_what_is_missing_and_no_such_case_lapses(run, system, number, cases_database):
+    system.add(number, state="correcting", missing="租房合同")
+    system.add(f"{number}-2", state="correcting", missing="/")
+    listed = run(as_one_list(system))[1]
+    named, unnamed = listed[number], listed[f"{number}-2"]
+
+    def read(here):
+        with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
+            file = queries.get_case_file(tx, here)
+        asked = [each for each in file["history"] if each["event"] == "case.correction-requested"][-1]
+        return file["call"]["reach"], [each["text"] for each in asked["details"]["missing"] if "text" in each]
+
+    with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=places.read()) as tx:
+        # a reminder that names nothing is no request
+        reaching.note_delivery(tx, unnamed, is_reached=True)
+        for here in (named, unnamed):
+            assert timing.pass_time(tx, timing.Due(here, tx.now, {})).status == "correction_requested"
+    assert (read(named), read(unnamed)) == (("unreached", ["租房合同"]), ("unnamed", []))
+    with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
+        with pytest.raises(InvalidInput):
+            reaching.name_missing(tx, unnamed, " \n ")
+        reaching.name_missing(tx, unnamed, "居住证明\n\n照片")
+        again = outstanding.load_named_first(tx.session, cases.load_case(tx.session, unnamed))
+    assert read(unnamed) == ("unreached", ["居住证明", "照片"])
+    assert {"居住证明", "照片"} < {each.text for each in again}, "these may be requested again"
 
 
 def act_on(database, number, actor, action, *, form=None, **details):

@@ -3,6 +3,7 @@ local run."""
 
 from __future__ import annotations
 
+import asyncio
 import uuid
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
@@ -15,6 +16,7 @@ from onehall.local import sms_provider
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import NEWS_CHANNELS
+from services.notify.sender.claims import Claim
 from services.notify.sender.contents import News
 from services.notify.wording import Standing
 from tests.post_office import Directory, MailServer, Office
@@ -71,3 +73,18 @@ def test_an_application_that_came_back_says_by_when_and_not_which(post: Post, ph
 def test_other_news_leads_to_where_it_is_read(post: Post) -> None:
     [said] = post.tell("+8613800000001", "case.approved", Standing("closed"))
     assert said == "【一网通办】您辦理的事項有新的進展，請登入本站查看。"
+
+
+def test_news_about_an_account_is_not_texted_as_news_of_an_application(post: Post) -> None:
+    assert post.tell("+8613800000001", "account.details-claimed", Standing("")) == []
+    assert {row.last_error for row in post.rows().values()} == {"no-address"}, "this is no failure"
+
+
+def test_a_text_to_the_phone_of_a_case_links_to_a_page_that_needs_no_sign_in() -> None:
+    directory = Directory()
+    directory.standing = {"N-1": Standing("accepted", phone="+8613800000123", progress_link="secret")}
+    now = datetime.now(UTC)
+    claim = Claim("id", "case.accepted", "nobody", "sms", "N-1", "elderly-card", 1, now, now, None)
+    message = asyncio.run(News(directory, "https://hall.example").find(claim))
+    assert message.address == "+8613800000123"
+    assert message.text.body.endswith("https://hall.example/progress#secret")

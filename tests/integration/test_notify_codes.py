@@ -20,18 +20,21 @@ from contracts import security
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import CodeIssued, SecurityChanged
+from onehall.local import sms_provider
 from services.notify import commands, store
 from services.notify.api import ApiUnavailable
 from services.notify.choices import commands as choices
 from services.notify.codes import Asked, Code, CodeClient, Taken
+from services.notify.deliveries import NEWS
 from services.notify.locales import LOCALES
 from services.notify.notices import NoticeClient
-from services.notify.sender.contents import Codes, Notices
+from services.notify.sender.contents import Codes, News, Notices
 from services.notify.sender.sending import DeliverySender
-from tests.post_office import MailServer, Office, text_of
+from tests.post_office import Directory, MailServer, Office, choose_sms, text_of
 from tests.text_messages import Sms
 
 WANG = "+8613800000001"
+NEWS_TEMPLATES = sms_provider.SETTINGS["ONEHALL_SMS_NEWS_TEMPLATES"]
 
 
 class Book:
@@ -279,6 +282,40 @@ def test_a_number_too_soon_comes_again(post):
     post.send_due()
     assert post.row(second).status == "sent"
     assert {message["parameters"][0] for message in post.sms.messages()} == {"123456", "654321"}
+
+
+def test_a_code_goes_before_other_messages_to_its_phone_whichever_replica_has_them(post):
+    directory = Directory()
+    contents = {NEWS: News(directory, "https://hall.example"), "code": Codes(post.book, "https://hall.example")}
+    replica = post.sender({"sms": [post.sms.client(sms_news_templates=NEWS_TEMPLATES)]}, contents)
+
+    def tell(phone):
+        directory.phone = phone
+        with post.database.transaction() as session:
+            choose_sms(session, "wang")
+            notice = store.Notice(str(uuid.uuid4()), "case.accepted", "wang", datetime.now(UTC), uuid.uuid4().hex, "i")
+            store.tell(session, notice, ["mail"])
+        post.send(replica)
+
+    def sent():
+        return [(message["to"], "123456" in message["text"]) for message in post.sms.messages()]
+
+    tell(WANG)
+    post.issue(WANG)
+    post.send_due()
+    # the phone may get a message again, and the code's next attempt is not due yet
+    post.sms.seconds += 30
+    tell(WANG)
+    tell("+8613800000002")
+    assert sorted(sent()) == [(WANG, False), ("+8613800000002", False)]
+    directory.phone = WANG
+    post.make_due()
+    post.send(replica)
+    assert (WANG, True) in sent()
+    post.sms.seconds += 30
+    post.make_due()
+    post.send(replica)
+    assert sent().count((WANG, False)) == 2
 
 
 def test_a_number_with_its_day_full_is_given_up(post):

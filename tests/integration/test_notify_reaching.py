@@ -13,7 +13,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.database import Database, Session
-from services.notify import receipts, store
+from services.notify import reached, receipts, store, tracking
+from services.notify.api import ApiUnavailable
 from services.notify.channels.base import Away, Receipt, TextRefused
 from services.notify.choices import commands as choices
 from services.notify.choices.topics import TOPICS
@@ -216,6 +217,118 @@ def test_a_letter_follows_when_neither_mail_nor_text_messages_work_for_days(town
     assert town.waiting_letters() == []
     town.pass_hours(50)
     assert town.waiting_letters() == [ASKED]
+
+
+@pytest.mark.parametrize(
+    ("event", "channels"), [(ASKED, (MAIL, SMS)), (ASKED, (MAIL, SMS, LETTER)), ("draft.expiring", (MAIL, LETTER))]
+)
+def test_a_mail_outlasts_an_outage_if_no_other_channel_delivers(town, event, channels):
+    wang = town.settle_in("wang", phone="", letter="")
+    town.open(*channels)
+    town.carriers[MAIL].fault = Away("account")
+    town.tell(wang, event, state=WAITS)
+    for _ in range(2):
+        town.pass_hours(50)
+    town.carriers[MAIL].fault = None
+    town.pass_hours(1)
+    assert town.heard(wang) == [(MAIL, event)]
+
+
+def test_an_upgrade_sends_what_an_outage_has_lost(town):
+    lost, texted = town.settle_in("li", phone=""), town.settle_in("wang")
+    town.carriers[MAIL].fault = Away("account")
+    for person in (lost, texted):
+        town.tell(person, ASKED, state=WAITS)
+    town.open(MAIL, SMS)
+    town.pass_hours(26)
+    town.run("UPDATE deliveries SET status = 'failed', last_error = 'away too-long' WHERE channel = 'mail'")
+    town.carriers[MAIL].fault = None
+    town.run(import_module("services.notify.migrations.versions.0030_reached").SEND_AGAIN)
+    town.pass_hours(1)
+    assert (town.heard(lost), town.heard(texted)) == ([(MAIL, ASKED)], [(SMS, ASKED)])
+
+
+def test_a_refused_digest_is_sent_again_only_for_news_that_has_reached_nobody(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, digest="day")
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+
+    def retry_all():
+        with town.database.transaction() as session:
+            failed = tracking.find(session, tracking.Wanted(failed=True, untold=True))
+            return tracking.retry(session, [row.id for row in failed if row.event == "digest"])
+
+    town.tell(wang, "case.resumed", town.tell(wang, HAPPENED))
+    town.let_digests_come()
+    assert (town.heard(wang), retry_all()) == ([(SMS, "case.resumed")], 0)
+
+    lost = town.tell(wang, HAPPENED)
+    town.tell(wang, HAPPENED)
+    town.let_digests_come()
+    town.change("UPDATE deliveries SET status = 'failed' WHERE channel = 'sms' AND number = :lost", lost=lost)
+    assert retry_all() == 1
+    with town.database.transaction() as session:
+        [digest] = deliveries.claim(session, {"digest-mail": 9}, 60)
+    assert [each.number for each in digest.listed] == [lost]
+
+
+# Accounts without an address
+
+
+def test_the_addresses_of_a_case_are_used_only_for_that_case_and_only_without_own_ones(town):
+    li, wang = town.settle_in("li", email="", phone="", letter=""), town.settle_in("wang", phone="")
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    number = town.tell(li, ASKED, state=WAITS, phone="+8613800000123")
+    town.tell(li, "rating.invited", number, "closed", phone="+8613800000123")
+    town.tell(li, HAPPENED)
+    town.tell(wang, HAPPENED, phone="+8613800000456")
+    assert [told[:3] for told in town.told] == [(SMS, "+8613800000123", ASKED)]
+    town.tell(li, ASKED, state=WAITS, has_postal_address=True)
+    [letter] = town.print_letters()
+    assert (letter["address"]["addressee"], letter["address"]["street"]) == ("Li", "广安区思源大道2号")
+
+
+def ask(town: Town, person: str, event: str = ASKED, number: str = "") -> str:
+    return town.tell(person, event, number, WAITS, answer_by=datetime.now(UTC).date() + timedelta(days=10))
+
+
+def reports(town: Town) -> dict[str, str]:
+    found: dict[str, str] = {}
+    reached.report_changes(town.database, found.update)
+    return found
+
+
+def test_cases_learns_once_whether_a_request_has_reached_anybody(town):
+    told = ask(town, town.settle_in("wang"))
+    nobody = ask(town, town.settle_in("li", email="", phone="", letter=""))
+    by_letter = ask(town, town.settle_in("wu", email="", phone=""))
+
+    def fail_to_report(results):
+        raise ApiUnavailable("down")
+
+    reached.report_changes(town.database, fail_to_report)
+    assert reports(town) == {told: "reached", nobody: "unreached", by_letter: "pending"}
+    assert reports(town) == {}
+    town.pass_hours(25)
+    assert reports(town) == {by_letter: "unreached"}, "nobody has printed it"
+    [letter] = town.print_letters()
+    town.change("UPDATE messages SET read_at = now() WHERE number = :number", number=nobody)
+    assert reports(town) == {by_letter: "reached", nobody: "reached"}
+    letters.note_return(town.database, OFFICER, letter["letter"], "moved")
+    assert reports(town) == {by_letter: "unreached"}
+
+
+def test_a_reminder_counts_with_its_request_and_a_new_request_counts_alone(town):
+    wang = town.settle_in("wang", phone="", letter="")
+    number = ask(town, wang)
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    ask(town, wang, "reminder.answer-due", number)
+    assert reports(town) == {number: "reached"}
+    ask(town, wang, ASKED, number)
+    assert reports(town) == {number: "unreached"}
+    town.carriers[MAIL].dead.clear()
+    ask(town, wang, "reminder.answer-due", number)
+    assert reports(town) == {number: "reached"}
 
 
 # What is no longer true

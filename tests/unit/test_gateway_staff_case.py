@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from contracts.errors import ActionNotAllowed, CaseChanged, ServiceUnavailable
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
 from gateway.languages import CATALOGUES
 from gateway.pages import changed_files
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM, NAME, Door, FakeRpc, bearer, documents_of, make_door
@@ -241,3 +241,28 @@ def test_the_applicant_confirms_their_step_on_the_page_of_the_case() -> None:
         assert words in page
     assert door.post(SENT_TO, data={"action": "finish_step", "_version": "2"}).status_code == 303
     assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [2])]
+
+
+UNREACHED = {"reach": "unreached", "phone": "0826-2222222", "postal_address": "<b>1 Long Road</b>"}
+
+
+def test_the_officer_is_asked_to_call_and_records_it() -> None:
+    rpc, door = staff(file={"call": UNREACHED}, record_call=None)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert "0826-2222222" in page
+    assert "&lt;b&gt;1 Long Road" in page
+    assert door.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
+    assert rpc.of("cases.record_call") == [("OH-1", "informed", "The applicant was told what is missing.", None)]
+    _, door = staff(file={"call": UNREACHED}, record_call=InvalidInput([{"pointer": "/note", "rule": "required"}]))
+    refused = door.post("/cases/OH-1/call", data={"outcome": "attempted"}, headers=ENGLISH)
+    assert refused.status_code == 422
+    assert "Write when and how you tried" in refused.text
+
+
+def test_the_officer_first_says_what_a_case_of_another_system_lacks() -> None:
+    rpc, door = staff(file={"call": UNREACHED | {"reach": "unnamed"}}, name_missing=None)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert 'action="/cases/OH-1/missing"' in page
+    assert 'value="informed"' not in page
+    assert door.post("/cases/OH-1/missing", data={"call_note": "a lease"}).status_code == 303
+    assert rpc.of("cases.name_missing") == [("OH-1", "a lease")]

@@ -9,6 +9,7 @@ from urllib.parse import quote, unquote
 
 import pytest
 
+from gateway.languages import CATALOGUES
 from tests.unit.gateway_fakes import Door, FakeRpc, web_session
 from tests.unit.test_gateway_registering import ASSURANCE, own
 from tests.unit.test_gateway_upstreams import ARRIVED, ASKED, EN, FORM, LABEL, REQUEST, SESSION, STATE, opened
@@ -143,6 +144,13 @@ def test_the_security_page_has_no_button_that_must_fail() -> None:
     app = {"added_at": LINK["added_at"], "used_at": None}
     assert buttons(totp=app) == (1, False)
     assert buttons(totp=app, needs_second_factor=True) == (0, False)
+
+
+@pytest.mark.parametrize(("address", "text"), [(None, "security.saved"), ("138****0000", "security.done")])
+def test_a_message_about_a_change_is_announced_only_if_there_is_an_address(address: str | None, text: str) -> None:
+    codes = {"mail": {"address": None, "is_factor": False}, "sms": {"address": address, "is_factor": False}}
+    page = own(get_security=SECURITY | {"codes": codes})[0].get("/account/security?done=1&lang=en").text
+    assert f"<p>{CATALOGUES['en'](text)}</p>" in page
 
 
 def test_closing_asks_for_no_password_that_does_not_exist_and_is_not_offered_to_staff() -> None:

@@ -171,6 +171,8 @@ routes:
   POST /api/v1/contacts/unreachable: {names: person, may: "", sends: {mails: [{subject: "{subject}", written_at: "2026-01-01T00:00:00Z"}]}}
   POST /api/v1/contacts/endpoints/gone: {names: person, may: "", sends: {endpoints: ["{subject}"]}}
   POST /api/v1/contacts/cases: {names: case, may: "", sends: {numbers: ["{number}"]}}
+  POST /api/v1/contacts/cases/letters: {names: case, may: "", sends: {numbers: ["{number}"], printer: {subject: x, department: x}}}
+  POST /api/v1/contacts/cases/reached: {names: case, may: "", sends: {reached: [], pending: [], unreached: ["{number}"]}}
   POST /api/v1/codes: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
   POST /api/v1/codes/taken: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
   POST /api/v1/codes/announced: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
@@ -230,6 +232,8 @@ routes:
   POST /hall/visit/cases/{number}/next: {names: case, may: counter, sends: {action: deliver}}
   GET /cases/{number}/receipts/{sequence}: {names: case}
   POST /cases/{number}/undo: {names: case, may: counter clerks officers, sends: {_entry: 1}}
+  POST /cases/{number}/call: {names: case, may: clerks officers, sends: {outcome: x}}
+  POST /cases/{number}/missing: {names: case, may: clerks officers, sends: {call_note: photo}}
   GET /certificates/{number}: {names: certificate}
   POST /certificates/{number}/renew: {names: certificate}
   POST /account/evidence/{number}/{document}: {names: evidence, may: citizen, once: true}
@@ -382,6 +386,8 @@ leads-back:
   - GET /account/evidence/{number}/{document}
   - GET /department/bulletins/{bulletin}/files
   - GET /cases/{number}/undo
+  - GET /cases/{number}/call
+  - GET /cases/{number}/missing
   - GET /hall/visit/cases/{number}/next
   - GET /hall/visit/items/{code}/form
   - GET /items/{code}/confirmation

@@ -12,6 +12,7 @@ from contracts.actors import SYSTEM, Actor
 from contracts.events import (
     WorkAppointmentOff,
     WorkBasisLost,
+    WorkCallWanted,
     WorkEscalated,
     WorkEscalating,
     WorkGiven,
@@ -63,6 +64,11 @@ def tell_of_vain_appointment(tx: Transaction, change: Change) -> None:
     is_vain = before is not None and before.appointment_on is not None and change.case.status == WITHDRAWN
     if is_vain and not change.case.is_with_system:
         _add(tx.session, WorkAppointmentOff, change.case, change.actor)
+
+
+def ask_to_call(tx: Transaction, case: Case) -> None:
+    """Ask the officer, or the department, to call an applicant whom a request has not reached."""
+    _add(tx.session, WorkCallWanted, case, SYSTEM)
 
 
 def tell_of_escalation(tx: Transaction, before: Case, case: Case, since: datetime) -> None:

@@ -34,6 +34,8 @@ def _listed(words: Sequence[str]) -> str:
     return ", ".join(f"'{word}'" for word in words)
 
 
+IS_HELD: Final = "reach IN ('unreached', 'unnamed') AND answer_by IS NOT NULL"
+"""The SQL condition for `work.reach.is_held`. Its first part is that of the index `cases_unreached`."""
 _OPEN: Final = f"status IN ({_listed(OPEN)})"
 IN_APPLICANTS_STEP: Final = "in-applicants-step"
 """A state by which only worklists filter."""
@@ -284,6 +286,7 @@ def _choices(wanted: Wanted) -> dict[str, str]:
         "assigned": _ASSIGNED[wanted.assigned] if wanted.assigned else "",
         "assignee": "assignee = :assignee" if wanted.assignee else "",
         "stage": "due_stage >= :stage AND clock_from IS NOT NULL" if wanted.stage is not None else "",
+        "held": IS_HELD if wanted.is_held else "",
         "since": "number >= :since" if wanted.since else "",
         "until": "number < :until" if wanted.until else "",
     }

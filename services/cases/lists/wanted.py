@@ -61,6 +61,8 @@ class Wanted:
     filter."""
     assignee: str | None = None
     """The account of the officer who has the case. Only worklists use this filter."""
+    is_held: bool = False
+    """Only cases whose applicant a request has not reached (`work.reach`). Only worklists use this filter."""
     today: date | None = None
     """The day for which a worklist is made. Other lists have none."""
 

@@ -29,17 +29,17 @@ from services.cases.opinions.store import FOR_ME
 from services.cases.taking_back.queries import list_waiting
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
-from services.cases.work import states
+from services.cases.work import reach, states
 from services.cases.work.case import Case
 from services.cases.work.clock import DUE_SOON, OVERDUE, stage_of
 from services.cases.work.states import SUPERVISOR
 
 ALL, MINE, FREE, LATE, ESCALATED = "all", "mine", "unassigned", "late", "escalated"
 PASSED, WAITING, TO_CHECK, TO_CONFIRM, OPINIONS = "overdue", "waiting", "to-check", "to-confirm", "opinions"
-DONE = "done"
+DONE, TO_CALL = "done", "to-call"
 NOT_OPEN: Final = (TO_CHECK, TO_CONFIRM, OPINIONS, DONE)
 """The filters that list more than open cases of the department. Nobody can be assigned to these."""
-FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, LATE, ESCALATED, *NOT_OPEN)
+FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, LATE, ESCALATED, *NOT_OPEN)
 MOST_COUNTED: Final = 100
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in states.OPEN)
@@ -50,6 +50,7 @@ _COUNTED: Final = {
     # `due_on` limits the search to the beginning of the index, where the overdue cases are
     PASSED: f"due_on <= :today AND due_stage >= {OVERDUE} AND clock_from IS NOT NULL",
     WAITING: f"(status IN ({_AWAITING}) OR {states.AWAITS_APPLICANT})",
+    TO_CALL: store.IS_HELD,
     ESCALATED: "due_on <= :today AND due_stage >= :escalated AND clock_from IS NOT NULL",
 }
 
@@ -106,8 +107,9 @@ def list_work(
     (`lists.turns`).
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
-    applicant, and `escalated` those that were escalated to the supervisors. These are in the order of their
-    time limits. `to-check` has approved cases with unchecked declarations (`services.cases.declarations`), and
+    applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose
+    applicant a request has not reached (`services.cases.reaching`). These are in the order of their time limits.
+    `to-check` has approved cases with unchecked declarations (`services.cases.declarations`), and
     `to-confirm` those for which an officer waits for a colleague (`services.cases.taking_back`). `opinions` has the
     cases on which the actor is asked for an opinion (`services.cases.opinions`). `done` is what the actor has done
     today (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they
@@ -191,6 +193,7 @@ def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int |
             case_view(case, tx.catalogue)
             | staff.assigned_view(case, tx.actor, names)
             | {"lacking": len(lacking[case.number]), "working_days_left": _days_left(case, days_until)}
+            | ({"needs_call": True} if reach.is_held(case) else {})
         ),
     )
     return listed | _beside(tx, found)
@@ -219,8 +222,9 @@ def _wanted(tx: Transaction, shown: str, assigned: str | None) -> Wanted:
         assignee=assigned,
         status=(*states.AWAITING, store.IN_APPLICANTS_STEP) if shown == WAITING else (),
         stage=stages.get(shown),
+        is_held=shown == TO_CALL,
         # cases of the same kind, whoever has them
-        sort=LIMIT if shown in (*stages, WAITING) else TURN,
+        sort=LIMIT if shown in (*stages, WAITING, TO_CALL) else TURN,
         today=day_of(tx.now),
     )
 

@@ -9,6 +9,7 @@ from chassis import limits
 from contracts import typed
 from contracts.actors import OWN_CLIENTS, Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
+from services.cases import addresses
 from services.cases import store as case_store
 from services.cases.case_number import is_case_number
 from services.cases.named import list_parts_of_names
@@ -97,6 +98,7 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     # an applicant's lists have the whole name; who reads an email or a letter over their shoulder learns a part of it
     named = list_parts_of_names(tx, cases)
     helpers = store.list_helpers(tx.session, [case.number for case in cases])
+    own = addresses.load(tx, cases)
     return {
         case.number: standing_view(
             case,
@@ -109,6 +111,8 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
         # nobody is asked to collect a certificate that another one has replaced
         | ({"delivery": []} if case.number in replaced else {})
         | {"named": named.get(case.number), "helpers": helpers.get(case.number, {})}
+        # the postal address itself is only for the officer who prints a letter
+        | {"phone": own[case.number].mobile, "has_postal_address": bool(own[case.number].postal)}
         | {"halls": {hall.code: hall.name for hall in tx.places.halls_for(case.region)}}
         | (lateness_view(case, tx.calendars.of(case.region), tx.now, officers) if case.number in late else {})
         for case in cases

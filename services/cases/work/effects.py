@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from chassis.working_days import add_days, day_of
 from contracts.actors import SYSTEM, Actor
-from services.cases.work import clock, states
+from services.cases.work import clock, reach, states
 from services.cases.work.allowing import parts_for
 from services.cases.work.case import Case, Change
 from services.cases.work.situation import Situation
@@ -31,7 +31,7 @@ def change_of(situation: Situation) -> Change:
     if moved.status != states.CORRECTION_REQUESTED:
         moved = replace(moved, status_before_correction=None)
     if moved.status not in states.AWAITING:
-        moved = replace(moved, answer_by=None, answer_from=None, answer_days=None)
+        moved = replace(moved, answer_by=None, answer_from=None, answer_days=None, reach=None)
     if moved.status != states.SUSPENDED:
         moved = replace(moved, appointment_on=None)
     if moved.status in states.ENDED:
@@ -64,7 +64,9 @@ def _taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
 
 def _provisionally_taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
     days = situation.procedure.provisional_days or 1
-    return _taken_up(situation, moved) | _last_day(situation, days)
+    # whoever has shown their papers at the counter hears there what is to follow
+    is_present = situation.actor.channel == states.COUNTER and bool(situation.details.seen)
+    return _taken_up(situation, moved) | _last_day(situation, days) | {"reach": reach.INFORMED if is_present else None}
 
 
 def _asked(situation: Situation, moved: Case) -> dict[str, Any]:
@@ -217,9 +219,11 @@ def _last_day(situation: Situation, days: int) -> dict[str, Any]:
     next working day counts (Civil Code, article 203).
     """
     today, given = day_of(situation.at), situation.details.until
+    # whether an earlier request has reached the applicant says nothing about this one
+    fields: dict[str, Any] = {"answer_from": None, "answer_days": None, "reach": None}
     if given is not None:
-        return {"answer_by": add_days(situation.calendar, given, 0), "answer_from": None, "answer_days": None}
-    return {"answer_by": add_days(situation.calendar, today, days), "answer_from": today, "answer_days": days}
+        return fields | {"answer_by": add_days(situation.calendar, given, 0)}
+    return fields | {"answer_by": add_days(situation.calendar, today, days), "answer_from": today, "answer_days": days}
 
 
 def _in_role(situation: Situation) -> Actor:

@@ -11,7 +11,7 @@ from datetime import datetime
 from chassis.working_days import WEEKDAYS, Calendar, day_of
 from contracts.actors import SYSTEM
 from contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
-from services.cases.work import clock
+from services.cases.work import clock, reach
 from services.cases.work.case import Case, Change
 from services.cases.work.clock import RULES, Rules
 from services.cases.work.effects import change_of
@@ -31,6 +31,9 @@ def pass_time(
     """Return the next change that is due by `now`, or None. Call it again for further changes."""
     lapses = clock.lapses_at(case)
     if lapses is not None and lapses <= now:
+        held = replace(case, reach=reach.UNREACHED) if case.reach == reach.PENDING else case
+        if reach.is_held(held):
+            return limits_moved(case, replace(held, **reach.restarted(case, calendar, rules, now)), now)
         procedure = (procedure or standard(case.department)).at(case.department)
         return change_of(Situation(case, SYSTEM, "lapse", now, None, NO_DETAILS, procedure, calendar, rules))
     stage = clock.stage_reached(case, calendar, rules, now)

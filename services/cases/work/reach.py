@@ -9,6 +9,8 @@ from chassis.working_days import Calendar, add_days, day_of
 from services.cases.work.case import Case
 from services.cases.work.clock import Rules, lapses_at
 
+PENDING: Final = "pending"
+"""A message with the request waits, for example for the morning or for printing. Nobody has to call yet."""
 UNREACHED: Final = "unreached"
 """No message with the request has reached the applicant, so an officer has to call."""
 UNNAMED: Final = "unnamed"

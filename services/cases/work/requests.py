@@ -23,6 +23,8 @@ from services.cases.work.situation import Missing
 
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
 REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
+COMPLETES: Final = "completes_first"
+"""The detail of a request that names what a former system had asked for without saying so."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +79,7 @@ def named_first(history: Sequence[Any]) -> tuple[Missing, ...]:
     for row in history:
         if row.event == CaseApproved.type:
             is_first = True
-        elif row.event == CorrectionRequested.type and is_first:
+        elif row.event == CorrectionRequested.type and (is_first or COMPLETES in (row.details or {})):
             named, is_first = _named(row), False
     return named
 

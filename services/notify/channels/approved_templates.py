@@ -16,6 +16,7 @@ from pydantic import AfterValidator, Field
 
 from chassis.settings import ProcessSettings
 from services.notify.channels.base import Message, NobodyThere, Refused
+from services.notify.choices.topics import OF_ACCOUNTS
 from services.notify.locales import LOCALES, closest
 from services.notify.wording import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, in_few_characters
 
@@ -67,6 +68,9 @@ def approved_for(message: Message, settings: ProcessSettings, provider: str, pre
     """
     if not is_abroad(message) and (own := message.approved.get(provider)):
         return Approved(own, message.values)
+    if message.template in OF_ACCOUNTS:
+        # the template for news speaks of an application
+        return None
     where = "abroad_" if is_abroad(message) else ""
     kind = _PREFIXES.get(message.template, _NEWS)
     for each in (_ANSWER, kind) if message.day else (kind,):
@@ -82,9 +86,10 @@ def no_template(message: Message) -> Refused:
     """Return the error for a message for which the provider has no template.
 
     Two templates are optional: for numbers that have an account already, and for requests to act for somebody. Without
-    them, such messages are left out, and this does not count as a failure.
+    them, such messages are left out, and this does not count as a failure. The same holds for news about an account,
+    which has a template only if an operator has named one.
     """
-    return (NobodyThere if message.template in (TAKEN, REQUEST) else Refused)("NotConfigured")
+    return (NobodyThere if message.template in (TAKEN, REQUEST, *OF_ACCOUNTS) else Refused)("NotConfigured")
 
 
 def by_language(value: str) -> dict[str, str]:

@@ -161,6 +161,8 @@ TO_STAFF: Final = {
     "work.opinion-ended-department": WORK,
     "work.appointment-off": WORK,
     "work.appointment-off-department": WORK,
+    "work.call-wanted": WORK,
+    "work.call-wanted-department": WORK,
 }
 """The names of the texts for staff, with their topics. Some events have several texts: `services.notify.escalations`
 chooses one by the role of the recipient."""

@@ -15,6 +15,7 @@ from typing import Any, Protocol
 
 from chassis.database import Database
 from contracts.actors import Actor
+from contracts.countries import MAINLAND
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.notify import receipts
 from services.notify.channels.base import Receipt
@@ -41,6 +42,8 @@ class Directory(Protocol):
     def postal_addresses(
         self, subjects: Collection[str], printer: Mapping[str, str | None]
     ) -> Mapping[str, Mapping[str, str]]: ...
+
+    def case_addresses(self, numbers: Collection[str], printer: Mapping[str, str | None]) -> Mapping[str, str]: ...
 
 
 def list_letters(database: Database, actor: Actor, directory: Directory) -> dict[str, Any]:
@@ -84,10 +87,17 @@ class _Letters:
     standings: Mapping[str, Standing]
     contacts: Mapping[str, Contact]
     addresses: Mapping[str, Mapping[str, str]]
+    case_addresses: Mapping[str, str]
     published: Mapping[tuple[str, str], Text]
 
     def can_reach(self, row: Any) -> bool:
-        return row.recipient in self.contacts and row.recipient in self.addresses
+        return row.recipient in self.contacts and (row.recipient in self.addresses or row.number in self.case_addresses)
+
+    def _address(self, row: Any) -> Mapping[str, str]:
+        if row.recipient in self.addresses:
+            return self.addresses[row.recipient]
+        parts = {"addressee": self.contacts[row.recipient].name, "street": self.case_addresses[row.number]}
+        return parts | {"region": "", "postal_code": "", "country": MAINLAND}
 
     def write(self, row: Any, names: ItemNames) -> dict[str, Any]:
         contact, standing = self.contacts[row.recipient], self.standings[row.number]
@@ -104,7 +114,7 @@ class _Letters:
             "subject": text.subject,
             "body": text.body,
             "link": topic.link(self.base_url),
-            "address": self.addresses[row.recipient],
+            "address": self._address(row),
             "department": self.office.department,
             "department_name": standing.department_name,
             "hall_name": _hall_name(self.office, standing),
@@ -127,8 +137,11 @@ def print_batch(database: Database, actor: Actor, directory: Directory, batch: s
     printer = {"subject": actor.subject, "department": office.department, "hall": office.hall}
     standings, contacts = _standings(rows, directory), directory.contacts(recipients)
     addresses = directory.postal_addresses(recipients, printer)
-    letters = _Letters(office, base_url, standings, contacts, addresses, published)
     true, _ = _sort(rows, standings)
+    without = {subject for subject, contact in contacts.items() if not contact.has_address} - addresses.keys()
+    numbers = {row.number for row in true if row.recipient in without and standings[row.number].has_postal_address}
+    of_cases = directory.case_addresses(numbers, printer) if numbers else {}
+    letters = _Letters(office, base_url, standings, contacts, addresses, of_cases, published)
     reached = [row for row in true if letters.can_reach(row)]
     if lost := [row.id for row in rows if row not in reached]:
         with database.transaction() as session:

@@ -153,7 +153,8 @@ CREATE TABLE messages (
     text_version integer,
     wording text,
     answer_by date,
-    is_helped boolean DEFAULT false NOT NULL
+    is_helped boolean DEFAULT false NOT NULL,
+    reach text
 );
 
 CREATE TABLE news_channels (
@@ -227,7 +228,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0029');
+INSERT INTO alembic_version VALUES ('0030');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -327,6 +328,8 @@ CREATE INDEX deliveries_to_post ON deliveries USING btree (department, created_a
 CREATE INDEX deliveries_waiting ON deliveries USING btree (channel, next_attempt_at) WHERE (status = 'pending'::text);
 
 CREATE INDEX escalations_next ON escalations USING btree (next_attempt_at);
+
+CREATE INDEX messages_asking ON messages USING btree (answer_by) WHERE (answer_by IS NOT NULL);
 
 CREATE INDEX messages_of_case ON messages USING btree (number) WHERE (number IS NOT NULL);
 

@@ -87,7 +87,7 @@ def fallbacks(channels: Mapping[str, Sequence[Provider]]) -> list[str]:
 
 def warn_of_silence(settings: SenderSettings) -> None:
     """Write a warning to the log if some people would not be told that their application needs an answer from them. An
-    application without this answer lapses."""
+    officer then has to call each of them."""
     if not settings.sms_order:
         log.warning(
             "people who have only a phone are not told about their applications: set up a provider of text messages"

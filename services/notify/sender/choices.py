@@ -12,15 +12,19 @@ from sqlalchemy import text
 from chassis.database import Session
 from services.notify.choices.store import tokens_of
 from services.notify.choices.topics import ACTION, DIGEST, DIGESTS, topic_of
+from services.notify.deliveries import has_left_digest
 from services.notify.domain import MAIL
 from services.notify.sender.claims import Claim, Listed
 
+# a digest that an operator sends again leaves out the news that has gone on another channel meanwhile
 _LISTED = text(
-    """
+    f"""
     SELECT CAST(digest.id AS text) AS digest, listed.event, listed.number, listed.item, listed.department
     FROM deliveries AS digest JOIN deliveries AS listed ON listed.listed_in = digest.event_id
-    WHERE digest.id = ANY (CAST(:digests AS uuid[])) ORDER BY listed.created_at, listed.id
-    """
+    WHERE digest.id = ANY (CAST(:digests AS uuid[]))
+      AND NOT (digest.event = '{DIGEST}' AND listed.status = 'failed' AND {has_left_digest("listed")})
+    ORDER BY listed.created_at, listed.id
+    """  # noqa: S608 - no value is in it
 )
 
 

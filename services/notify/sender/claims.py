@@ -37,6 +37,7 @@ class Claim:
     - `is_unclear`: nobody knows the result of the last attempt. Its process or connection died, or our code did not
       understand the answer.
     - `unanswered`: the number of attempts after which the message may have been sent.
+    - `codes_ahead`: for a text message, the challenges whose codes wait to be sent, to any phone.
     - `correlation_id`: the id of the request that caused the message.
     """
 
@@ -63,6 +64,7 @@ class Claim:
     is_unclear: bool = False
     unanswered: int = 0
     correlation_id: str | None = None
+    codes_ahead: Sequence[str] = ()
 
     @property
     def way(self) -> Way:

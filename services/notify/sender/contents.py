@@ -21,10 +21,10 @@ from services.notify.account_wording import (
     render_taken,
 )
 from services.notify.channels.base import Desk, Message, NobodyThere, Refused
-from services.notify.choices.topics import ASKING, DIGESTS, GATHERED, WORK_DIGEST, is_still_true
+from services.notify.choices.topics import ASKING, DIGESTS, GATHERED, WORK_DIGEST, is_by_letter, is_still_true
 from services.notify.codes import Asked, Code, Taken
 from services.notify.directory import Contact
-from services.notify.domain import CHANNELS, SMS, Form
+from services.notify.domain import CHANNELS, LETTER, SMS, Form
 from services.notify.invitations import INVITATIONS
 from services.notify.locales import DEFAULT_LOCALE
 from services.notify.notices import SecurityNotice
@@ -110,6 +110,13 @@ class Piece:
     own: OwnText | None
 
 
+def _address_of_case(standing: Standing | None, channel: str) -> str:
+    """Return the address on this channel that belongs to the case, in the form of `Contact.address_of`."""
+    if standing is None:
+        return ""
+    return {SMS: standing.phone, LETTER: "yes" if standing.has_postal_address else ""}.get(channel, "")
+
+
 class News:
     """Finds the text and the address for news of events, which is sent to people with an account.
 
@@ -143,6 +150,10 @@ class News:
         contact = await asked
         channel = CHANNELS[claim.way.channel]
         address = contact.address_of(channel) if contact else ""
+        if contact and not address and not contact.has_address and is_by_letter(claim.event):
+            (piece,) = pieces
+            address = _address_of_case(piece.topic.standing, channel.name)
+            pieces = [replace(piece, topic=replace(piece.topic, is_without_sign_in=True))]
         if contact is None or not address:
             raise NobodyThere("nobody") if channel.is_extra else NoAddress
         pieces = [piece for piece in pieces if is_still_for(piece.topic, contact)]
@@ -322,6 +333,11 @@ class Codes:
         text = write(code.locale, code.code, code.minutes)
         values = (code.code, str(code.minutes))
         return Message(claim.id, code.address, code.locale, text, claim.created_at, CODE, values)
+
+    async def is_waiting_for(self, address: str, challenges: Collection[str]) -> bool:
+        """Whether the code of one of these challenges is still to be sent to this address."""
+        codes = await asyncio.gather(*map(self._codes.get, challenges))
+        return any(code is not None and code.address == address for code in codes)
 
     async def sent(self, claim: Claim) -> None:
         await self._confirming.get(claim.recipient)

@@ -2,7 +2,7 @@
 provider has ended. Otherwise, somebody would miss a time limit while their email address works.
 
 This is only done for what people must do. All other news waits until the provider works again. Letters take work, so
-they are only written after three days.
+they are only written after three days. If no other channel delivers, the news waits on its own again (`fall_back`).
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from sqlalchemy import text
 
 from chassis.database import Session
 from services.notify.channels.base import Provider
-from services.notify.choices.topics import ACTION, events_of
-from services.notify.deliveries import IS_HELD, fall_back
+from services.notify.choices.topics import ACTION, URGENT_LETTERS, events_of
+from services.notify.deliveries import IS_HELD, LONG_OUTAGE, fall_back
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS
 from services.notify.sender.providers import Condition
 
@@ -24,7 +24,7 @@ MOST = 500
 # all of them at once. Nobody else may settle it meanwhile (`deliveries.hold`)
 _GIVE_UP = text(
     f"""
-    UPDATE deliveries SET status = 'failed', last_error = 'away too-long' WHERE id IN (
+    UPDATE deliveries SET status = 'failed', last_error = :outage WHERE id IN (
         SELECT id FROM (
             SELECT id, event_id, recipient FROM deliveries AS late
             WHERE status = 'pending' AND channel = ANY (CAST(:away AS text[])) AND event = ANY (CAST(:urgent AS text[]))
@@ -40,7 +40,10 @@ _GIVE_UP = text(
                       SELECT FROM deliveries AS tried
                       WHERE tried.event_id = late.event_id AND tried.recipient = late.recipient
                         AND tried.channel = way.channel
-                  ) AND (channel <> ALL (CAST(:by_hand AS text[])) OR late.created_at < now() - interval '3 days')
+                  ) AND (
+                      channel <> ALL (CAST(:by_hand AS text[]))
+                      OR late.event = ANY (CAST(:by_letter AS text[])) AND late.created_at < now() - interval '3 days'
+                  )
               )
             ORDER BY created_at LIMIT :most FOR UPDATE SKIP LOCKED
         ) AS late WHERE {IS_HELD}
@@ -62,7 +65,12 @@ def take(session: Session, away: Collection[str], fallbacks: Collection[str]) ->
     Return how many messages there are. News for which no other channel works stays where it is."""
     working = [channel for channel in fallbacks if channel not in away]
     values = {"away": list(away), "working": working, "urgent": events_of([ACTION]), "most": MOST}
-    traits = {"extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
+    traits = {
+        "extra": list(EXTRA_CHANNELS),
+        "by_hand": list(BY_HAND),
+        "by_letter": URGENT_LETTERS,
+        "outage": LONG_OUTAGE,
+    }
     late = session.execute(_GIVE_UP, values | traits).scalars().all()
     if late:
         fall_back(session, late, away)

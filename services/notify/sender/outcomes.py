@@ -23,6 +23,8 @@ many people have only a phone, and some have nothing. They get the message on th
 PAUSE_SECONDS = 60.0
 """The pause after the first attempt that a provider has not answered. Each further pause is ten times as long."""
 
+BEHIND_CODE_SECONDS = 5.0
+
 MOST_UNANSWERED = 3
 """How many attempts may end without an answer of the provider. After that, the message is given up."""
 
@@ -69,6 +71,12 @@ def again(claim: Claim, error: str, patience: Patience, seconds: float | None = 
     if pause is None:
         return Outcome(FAILED, error=error)
     return Outcome(PENDING, clock.now() + timedelta(seconds=pause), error)
+
+
+def behind_code() -> Outcome:
+    """Return the outcome for a text message that lets a one-time code to the same phone go first. Providers take few
+    messages for one number, by default one in 30 seconds. This does not count as an attempt."""
+    return Outcome(PENDING, clock.now() + timedelta(seconds=BEHIND_CODE_SECONDS), "deferred code")
 
 
 def _after_silence(claim: Claim, error: Unanswered) -> Outcome:

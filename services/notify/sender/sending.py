@@ -27,14 +27,23 @@ from chassis.database import Database, Session
 from chassis.sending import POLL_SECONDS, SECONDS_EACH, Sending
 from services.notify import metrics
 from services.notify.api import ApiUnavailable
-from services.notify.channels.base import ByHand, Desk, NobodyThere, Provider, Refused, TextRefused, Unreachable
+from services.notify.channels.base import (
+    ByHand,
+    Desk,
+    Message,
+    NobodyThere,
+    Provider,
+    Refused,
+    TextRefused,
+    Unreachable,
+)
 from services.notify.choices.store import offer
 from services.notify.deliveries import FAILED, OF_ACCOUNTS, PENDING, Way, fall_back, hold
 from services.notify.domain import EXTRA_CHANNELS, MAIL
 from services.notify.letters import store as letters
 from services.notify.sender import detours, providers, store
 from services.notify.sender.claims import Claim, Outcome
-from services.notify.sender.contents import Contents, NoAddress, NotWanted
+from services.notify.sender.contents import Codes, Contents, NoAddress, NotWanted
 from services.notify.sender.current import is_too_late
 from services.notify.sender.gathering import Gathering
 from services.notify.sender.night import Quiet
@@ -42,6 +51,7 @@ from services.notify.sender.outcomes import (
     EXPIRED,
     TEXT_WAITS,
     again,
+    behind_code,
     code_of,
     is_given_up,
     may_go_otherwise,
@@ -49,8 +59,8 @@ from services.notify.sender.outcomes import (
     word_of,
 )
 from services.notify.sender.providers import Condition, Providers
-from services.notify.sender.route import RefusesAll, Route
-from services.notify.wording import TAKEN
+from services.notify.sender.route import Passage, RefusesAll, Route
+from services.notify.wording import CODE, TAKEN
 
 log = logging.getLogger(__name__)
 
@@ -253,12 +263,24 @@ class DeliverySender(Sending[Claim, Attempt]):
         if is_too_late(claim):
             raise NotWanted
         found = await contents.find(claim)
+        if await self._is_behind_code(claim, found.address):
+            return Attempt(behind_code())
         passage = await self._route.send(claim.way.channel, found, contents.is_urgent, start_by)
+        return await self._conclude(claim, contents, found, passage)
+
+    async def _is_behind_code(self, claim: Claim, address: str) -> bool:
+        codes = self._contents.get(CODE)
+        return isinstance(codes, Codes) and await codes.is_waiting_for(address, claim.codes_ahead)
+
+    async def _conclude(self, claim: Claim, contents: Contents, found: Message, passage: Passage) -> Attempt:
         if passage.provider:
             log.info("delivery %s by %s was taken by %s", claim.id, claim.channel, passage.provider)
             if claim.way.channel == MAIL:
                 await self._mark_unreachable()
             await self._confirm(contents, claim)
+        elif isinstance(passage.error, NobodyThere) and may_go_otherwise(claim):
+            # the channel has no text for this news, so the next one is tried
+            raise NoAddress
         elif isinstance(passage.error, NobodyThere) or (
             found.template == TAKEN and isinstance(passage.error, TextRefused)
         ):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 
 from sqlalchemy import text
 
@@ -10,8 +11,10 @@ from chassis.database import Session
 from chassis.prepared import Prepared
 from services.notify.choices.topics import DIGESTS, ENDED_BY
 from services.notify.deliveries import is_over, settle_listed
+from services.notify.domain import SMS
 from services.notify.sender.choices import complete
 from services.notify.sender.claims import Claim, Outcome
+from services.notify.wording import CODE
 
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It
 # does not wait for one that waits for the end of quiet hours, because it may be urgent; for a letter that is to be
@@ -66,6 +69,16 @@ _OVER = text(
     f"SELECT CAST(id AS text) FROM deliveries WHERE id = ANY (CAST(:ids AS uuid[])) AND {is_over('deliveries')}"  # noqa: S608 - no value is in it
 )
 
+# a code that waits for its text or for a provider would gain nothing if other messages waited for it
+_CODES = text(
+    """
+    SELECT recipient FROM deliveries
+    WHERE status = 'pending' AND channel = 'code-sms' AND created_at > now() - interval '5 minutes'
+      AND split_part(coalesce(last_error, 'deferred'), ' ', 1) = 'deferred'
+    ORDER BY created_at, id LIMIT 100
+    """
+)
+
 # Nobody knows whether the process that died has sent the message. So it is sent again, after longer and longer pauses:
 # the lease was the first pause, and each further one is ten times as long as the one before. The deliveries of one
 # batch get a random order, because a process that dies again sends only the first ones
@@ -106,7 +119,7 @@ _SETTLE = text(
         ),
         attempts = d.attempts - CASE
             WHEN o.status <> 'pending' THEN 0
-            WHEN o.next_attempt_at IS NULL OR o.error IN ('quiet', 'night', 'printing') THEN 1 ELSE 0
+            WHEN o.next_attempt_at IS NULL OR o.error IN ('quiet', 'night', 'printing', 'deferred code') THEN 1 ELSE 0
         END,
         last_error = o.error,
         unanswered = d.unanswered + CASE WHEN o.error LIKE 'unanswered %' THEN 1 ELSE 0 END,
@@ -147,7 +160,13 @@ def claim(session: Session, places: Mapping[str, int], lease_seconds: int) -> li
     passing = [row["id"] for row in found if row["event"] in ENDED_BY]
     over = session.execute(_OVER, {"ids": passing}).scalars().all() if passing else ()
     claims = complete(session, [Claim(**row, is_over=row["id"] in over) for row in found])
-    return sorted(claims, key=lambda claimed: claimed.created_at)
+    return sorted(_with_codes_ahead(session, claims), key=lambda claimed: claimed.created_at)
+
+
+def _with_codes_ahead(session: Session, claims: Sequence[Claim]) -> Sequence[Claim]:
+    yielding = {claim.id for claim in claims if claim.way.channel == SMS and claim.way.kind != CODE}
+    codes = session.execute(_CODES).scalars().all() if yielding else ()
+    return [replace(claim, codes_ahead=codes) if codes and claim.id in yielding else claim for claim in claims]
 
 
 def take_back(session: Session, words: Collection[str], lease_seconds: int) -> None:

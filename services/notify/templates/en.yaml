@@ -255,6 +255,20 @@ events:
       Nobody needs to answer any more.
 
   # the applicant has withdrawn the case, so nobody has to go there
+  work.call-wanted:
+    subject: "Please call the applicant: {{ item }} ({{ number }})"
+    body: |
+      Our request in case {{ number }} ("{{ item }}") has not reached the applicant.
+
+      Please tell them what is missing, and record the call or your failed attempts at the case. Until then their time does not run, and the case stays open.
+
+  work.call-wanted-department:
+    subject: "Please call the applicant: {{ item }} ({{ number }})"
+    body: |
+      Our request in case {{ number }} ("{{ item }}") of your department has not reached the applicant.
+
+      Please tell them what is missing, and record the call or your failed attempts at the case. Until then their time does not run, and the case stays open.
+
   work.appointment-off:
     subject: "An appointment does not take place, the case was withdrawn: {{ item }} ({{ number }})"
     body: |
@@ -462,7 +476,7 @@ events:
   case.limit-moved:
     subject: "Your application has new dates: {{ item }}"
     body: |
-      Your application for "{{ item }}" ({{ number }}) has new dates, because we have counted the working days again. We do so, for example, when a day off is announced.
+      Your application for "{{ item }}" ({{ number }}) has new dates, because we have counted the working days again. We do so, for example, when a day off is announced, or when our request has not reached you in time.
 
       {% if until %}
       Please send what we asked for by {{ until }}, this day included.

@@ -250,6 +250,20 @@ events:
       不用再答复。
 
   # the applicant has withdrawn the case, so nobody has to go there
+  work.call-wanted:
+    subject: "请联系申请人：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 的补交通知没有送达申请人。
+
+      请告知申请人还缺什么，并在办件页面记录通话或多次联系未果的情况。记录之前不计算补交期限，办件不会逾期终止。
+
+  work.call-wanted-department:
+    subject: "请联系申请人：{{ item }}（{{ number }}）"
+    body: |
+      您部门“{{ item }}”的办件 {{ number }} 的补交通知没有送达申请人。
+
+      请告知申请人还缺什么，并在办件页面记录通话或多次联系未果的情况。记录之前不计算补交期限，办件不会逾期终止。
+
   work.appointment-off:
     subject: "办件已撤回，约定的见面取消：{{ item }}（{{ number }}）"
     body: |
@@ -457,7 +471,7 @@ events:
   case.limit-moved:
     subject: "您的申请日期有变：{{ item }}"
     body: |
-      我们重新计算了工作日，您申请的“{{ item }}”（申请编号 {{ number }}）的日期有变。例如，公布新的放假安排后就会重新计算。
+      我们重新计算了工作日，您申请的“{{ item }}”（申请编号 {{ number }}）的日期有变。例如，公布了新的放假安排，或者我们的通知没有及时送达您，就会重新计算。
 
       {% if until %}
       请在{{ until }}前（含当日）提交我们要求补充的内容。

@@ -250,6 +250,20 @@ events:
       不用再答覆。
 
   # the applicant has withdrawn the case, so nobody has to go there
+  work.call-wanted:
+    subject: "請聯絡申請人：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 的補交通知沒有送達申請人。
+
+      請告知申請人還缺甚麼，並在辦件頁面記錄通話或多次聯絡不果的情況。記錄之前不計算補交期限，辦件不會逾期終止。
+
+  work.call-wanted-department:
+    subject: "請聯絡申請人：{{ item }}（{{ number }}）"
+    body: |
+      您部門「{{ item }}」的辦件 {{ number }} 的補交通知沒有送達申請人。
+
+      請告知申請人還缺甚麼，並在辦件頁面記錄通話或多次聯絡不果的情況。記錄之前不計算補交期限，辦件不會逾期終止。
+
   work.appointment-off:
     subject: "辦件已撤回，約定的見面取消：{{ item }}（{{ number }}）"
     body: |
@@ -457,7 +471,7 @@ events:
   case.limit-moved:
     subject: "您的申請日期有變：{{ item }}"
     body: |
-      我們重新計算了工作天，您申請的「{{ item }}」（申請編號 {{ number }}）的日期有變。例如，公布新的放假安排後就會重新計算。
+      我們重新計算了工作天，您申請的「{{ item }}」（申請編號 {{ number }}）的日期有變。例如，公布了新的放假安排，或者我們的通知沒有及時送達您，就會重新計算。
 
       {% if until %}
       請在{{ until }}前（含當日）提交我們要求補充的內容。

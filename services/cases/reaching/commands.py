@@ -1,0 +1,144 @@
+"""Holds the applicant's time while a request has not reached them, and starts it when it has (`work.reach`)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Final
+
+from contracts.actors import Actor
+from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from contracts.events import CorrectionRequested
+from services.cases import forms, store
+from services.cases.case_number import is_case_number
+from services.cases.handling import notes, staff, timing, work_notices
+from services.cases.partners import store as partners
+from services.cases.reaching.queries import require_sender
+from services.cases.reminders import commands as reminders
+from services.cases.transaction import Transaction
+from services.cases.work import clock, passing, people, reach, requests, states
+from services.cases.work.action_details import MAX_MISSING, MAX_TEXT
+from services.cases.work.case import Case, Change
+
+RECORD_CALL: Final = "record_call"
+NAME_MISSING: Final = "name_missing"
+_MAX_HEADING: Final = 200
+_CHANGED_BY: Final[Mapping[bool | None, tuple[str | None, ...]]] = {
+    True: (reach.PENDING, reach.UNREACHED),
+    False: (None, reach.PENDING),
+    None: (None,),
+}
+"""For each report of `notify`, the values of `Case.reach` that it changes."""
+
+
+def list_affected(tx: Transaction, reached: Mapping[str, bool | None]) -> list[str]:
+    """Return the cases that a report of `notify` may change. For most cases it only confirms what was assumed, so they
+    are not locked. Raise `NotPermitted` for everybody but the program that sends messages."""
+    require_sender(tx.actor, reached)
+    cases = store.load_cases(tx.session, [number for number in reached if is_case_number(number)])
+    return sorted(number for number, case in cases.items() if _is_affected(case, is_reached=reached[number]))
+
+
+def _is_affected(case: Case, *, is_reached: bool | None) -> bool:
+    return clock.lapses_at(case) is not None and case.reach in _CHANGED_BY[is_reached]
+
+
+def note_delivery(tx: Transaction, number: str, *, is_reached: bool | None) -> None:
+    """Save whether a message with the latest request has reached the applicant. None says that one still waits. What
+    staff have recorded stays."""
+    case, _ = timing.lock_to_act(tx, number, None)
+    if not _is_affected(case, is_reached=is_reached) or (not is_reached and _has_partner(tx, case)):
+        return
+    if is_reached and case.reach == reach.UNREACHED:
+        _start(tx, case, None)
+        return
+    after = replace(case, reach={True: None, False: reach.UNREACHED, None: reach.PENDING}[is_reached])
+    store.save_change(tx.session, Change(after, (), tx.actor, before=case))
+    if reach.is_held(after):
+        work_notices.ask_to_call(tx, after)
+
+
+def _has_partner(tx: Transaction, case: Case) -> bool:
+    """Return whether a partner gets the request and can answer it for the applicant."""
+    return case.partner is not None and partners.find_name(tx.session, case.partner, case.item, tx.now) is not None
+
+
+def follow_clock(tx: Transaction, case: Case) -> None:
+    """Ask for the call again, and plan the next reminder, if the last day of a held case has just been moved."""
+    if reach.is_held(case) and case.updated_at == tx.now:
+        work_notices.ask_to_call(tx, case)
+        reminders.plan(tx, case, tx.item(case.item, case.item_version))
+
+
+def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: str | None = None) -> None:
+    """Record that staff have told the applicant (`informed`), or have tried in vain (`attempted`). The applicant's
+    whole time runs from today.
+
+    `heading` is the outcome in the officer's language. It is saved as an internal note, together with `note`, which
+    must describe failed attempts. Raise `NotFound`, `NotPermitted`, `InvalidInput`, or `ActionNotAllowed` if no call is
+    needed.
+    """
+    case, _ = _lock(tx, number, RECORD_CALL)
+    if outcome not in reach.RECORDED:
+        raise InvalidInput([forms.fault("/outcome", "enum", list(reach.RECORDED))])
+    title = forms.require_text(heading, "/heading", _MAX_HEADING)
+    text = forms.require_text(note, "/note", forms.MAX_NOTE - _MAX_HEADING - 1)
+    if case.reach == outcome:
+        # the button was pressed twice
+        return
+    if not reach.is_held(case) or case.reach == reach.UNNAMED:
+        raise ActionNotAllowed(RECORD_CALL, case.status)
+    if outcome == reach.ATTEMPTED and text is None:
+        raise InvalidInput([forms.fault("/note", "required", True)])
+    notes.save_note(tx, number, "\n".join(filter(None, (title, text))))
+    _start(tx, case, outcome)
+
+
+def name_missing(tx: Transaction, number: str, missing: str) -> None:
+    """Complete the request of a case that was taken over with what is missing, one thing in each line. The applicant
+    gets it as a message. Raise the same errors as `record_call`."""
+    case, actor = _lock(tx, number, NAME_MISSING)
+    if not reach.is_held(case) or case.reach != reach.UNNAMED:
+        raise ActionNotAllowed(NAME_MISSING, case.status)
+    things = _things_in(missing)
+    # the answers that the certificate needs were named when the case was taken over
+    named = requests.named_first(store.load_history(tx.session, number))
+    listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
+    days = reach.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
+    asked = replace(case, **days, reach=reach.UNREACHED, asked_at=tx.now, updated_at=tx.now, sequence=case.sequence + 1)
+    until = str(asked.answer_by)
+    details = {"until": until, "missing": listed, requests.COMPLETES: True}
+    _save(tx, Change(asked, (case.event(CorrectionRequested, until=until),), actor, details, case))
+
+
+def _things_in(missing: object) -> list[str]:
+    lines = (forms.require_text(missing, "/missing", forms.MAX_NOTE) or "").splitlines()
+    things = list(dict.fromkeys(filter(None, (forms.require_text(line, "/missing", MAX_TEXT) for line in lines))))
+    if not things:
+        raise InvalidInput([forms.fault("/missing", "required", True)])
+    if len(things) > MAX_MISSING:
+        raise InvalidInput([forms.fault("/missing", "maxItems", MAX_MISSING)])
+    return things
+
+
+def _lock(tx: Transaction, number: str, action: str) -> tuple[Case, Actor]:
+    """Lock a case for its staff, and return it with the actor in their role. They need not be its assignee: a
+    department's system makes no calls."""
+    case, _ = timing.lock_to_act(tx, number, None)
+    people.require_visible(tx.actor, case)
+    if not people.may_work_on(tx.actor, case):
+        raise NotPermitted(action)
+    staff.remember(tx)
+    return case, tx.actor.as_staff(next(part for part in people.parts_of(tx.actor, case) if part in states.STAFF))
+
+
+def _start(tx: Transaction, case: Case, outcome: str | None) -> None:
+    days = reach.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
+    _save(tx, passing.limits_moved(case, replace(case, **days, reach=outcome), tx.now))
+
+
+def _save(tx: Transaction, change: Change) -> None:
+    case = change.case
+    store.save_change(tx.session, change)
+    reminders.plan(tx, case, tx.item(case.item, case.item_version))
+    timing.schedule_next(tx, case)
