@@ -232,8 +232,8 @@ routes:
   POST /hall/visit/cases/{number}/next: {names: case, may: counter, sends: {action: deliver}}
   GET /cases/{number}/receipts/{sequence}: {names: case}
   POST /cases/{number}/undo: {names: case, may: counter clerks officers, sends: {_entry: 1}}
-  POST /cases/{number}/call: {names: case, may: clerks officers, sends: {outcome: x}}
-  POST /cases/{number}/missing: {names: case, may: clerks officers, sends: {call_note: photo}}
+  POST /cases/{number}/call: {names: case, may: clerk officers, sends: {outcome: x}}
+  POST /cases/{number}/missing: {names: case, may: clerk officers, sends: {call_note: photo}}
   GET /certificates/{number}: {names: certificate}
   POST /certificates/{number}/renew: {names: certificate}
   POST /account/evidence/{number}/{document}: {names: evidence, may: citizen, once: true}
