@@ -51,6 +51,9 @@ class Clock:
     def now(self) -> datetime:
         """Return the right time, even if this machine's clock is wrong."""
         machine = self._machine()
+        if self._right is not self._heard:
+            # this machine's clock may have been corrected since
+            self._follow_shared()
         if self._right is None:
             return machine
         right = self._since(self._right)
@@ -61,11 +64,22 @@ class Clock:
         return self.now().timestamp()
 
     def hear(self, shared: datetime) -> None:
-        """Save what the shared clock shows at this moment. It is right if it agrees with this machine's clock, or goes
-        on as before. The first time that is heard counts as right."""
+        """Save what the shared clock shows at this moment. The first time that is heard counts as right."""
         self._heard = shared, self._passed()
-        others = () if self._right is None else (self._machine(), self._since(self._right))
-        if not others or any(abs(shared - other) < CLOSE for other in others):
+        self._follow_shared()
+
+    def _follow_shared(self) -> None:
+        """Take the shared clock's time if it goes on as before, or if this machine's clock supports it.
+
+        A machine that is a little off still supports it, as in `is_sure`. Otherwise a wrong time that was heard at the
+        start would outlast its correction. But a machine that agrees with the time so far outvotes the shared clock.
+        """
+        if self._right is None or self._heard is None:
+            self._right = self._heard
+            return
+        machine, shared, right = self._machine(), self._since(self._heard), self._since(self._right)
+        tolerance = CLOSE if abs(machine - right) < CLOSE else WRONG
+        if abs(shared - right) < CLOSE or abs(shared - machine) <= tolerance:
             self._right = self._heard
 
     def is_old(self) -> bool:

@@ -75,6 +75,37 @@ def test_a_machine_follows_its_own_database_when_both_are_put_right() -> None:
     assert world.clock.is_sure()
 
 
+@pytest.mark.parametrize("database", [EIGHT_HOURS, -EIGHT_HOURS, timedelta(minutes=6), timedelta(minutes=2)])
+@pytest.mark.parametrize("seconds", [6, -6, 240, -240])
+def test_a_machine_that_is_a_little_off_follows_the_correction_of_its_database(
+    seconds: int, database: timedelta
+) -> None:
+    world = World(machine=timedelta(seconds=seconds), database=database)
+    world.hear()
+    world.passed, world.database = 60, timedelta()
+    world.hear()
+    assert world.clock.now() == world.time
+    assert world.clock.is_sure()
+
+
+def test_the_time_is_right_as_soon_as_the_second_of_two_wrong_clocks_is_corrected() -> None:
+    world = World(machine=EIGHT_HOURS, database=EIGHT_HOURS)
+    world.hear()
+    world.database = timedelta()
+    world.hear()
+    assert not world.clock.is_sure()
+    world.machine = timedelta(seconds=30)
+    assert world.clock.is_sure()
+    assert world.clock.now() == world.time
+
+
+def test_a_slow_answer_does_not_set_a_right_clock_back() -> None:
+    world = World()
+    world.hear()
+    world.clock.hear(world.time - timedelta(seconds=30))
+    assert world.clock.now() == world.time
+
+
 def test_a_small_difference_hinders_nothing() -> None:
     world = World(machine=timedelta(minutes=4))
     world.hear()
