@@ -44,8 +44,8 @@ def mask(texts: Sequence[str], *, seconds: float = MOST_WAITED) -> list[Masked]:
 
 
 def find_names(texts: Sequence[str], *, seconds: float = MOST_WAITED) -> list[tuple[str, ...]]:
-    """Return for each text the words that may be names, as they were written. Texts in other languages
-    than Chinese have none. Call this like `mask`."""
+    """Return for each text the words that may be names, as they were written. In texts of other languages,
+    only names in Chinese characters are found. Call this like `mask`."""
     return [tuple(names) for names in _ask("names", texts, seconds)]
 
 

@@ -42,7 +42,8 @@ def names(texts: list[str]) -> list[list[str]]:
 def _names(text: str, simple: str) -> list[str]:
     """Return the names in a text as it was written. `simple` is the same text in simplified characters."""
     if not _is_chinese(simple):
-        return []
+        # here, words in other letters are the text itself and no names. A Chinese name may still stand among them
+        simple = _OTHER.sub(lambda word: " " * len(word[0]), simple)
     # a phrase may have another length in the other script. Then show what was found there
     written = text if len(text) == len(simple) else simple
     hidden = [False] * len(simple)

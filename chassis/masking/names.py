@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator
 from typing import Final, Protocol
 
+from chassis.masking.cues import NAME_KINDS, find_by_cues
 from chassis.masking.words import (
     ALSO_WORDS,
     BETWEEN,
@@ -27,7 +28,6 @@ from chassis.masking.words import (
 _CHINESE: Final = re.compile(r"[\u3400-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]+\Z")
 _LATIN: Final = re.compile(r"[^\W\d_][^\W_]*\Z")
 _DOTS: Final = ("·", "•", "‧", "・", "．")
-_NAME_KINDS: Final = ("nr", "nrt", "nrfg")
 _LONGEST_PART: Final = 8
 
 
@@ -45,6 +45,7 @@ def find_names(text: str, dictionary: Dictionary) -> Iterator[tuple[int, int]]:
     for place in range(len(words.tagged)):
         for found in words.name_at(place):
             yield words.span(found)
+    yield from find_by_cues(text, words.tagged)
     # the dictionary also guesses words that it does not have, and among these are most of the other names
     start = 0
     for word in dictionary.cut(text):
@@ -88,7 +89,7 @@ class _Words:
             return False
         if word[0] in NICKNAMES and self._is_called_so(word[1:]):
             return True
-        if kind in _NAME_KINDS:
+        if kind in NAME_KINDS:
             # it also takes 太贵 for a name
             return word[0] in SURNAMES or not USUAL.issuperset(word)
         return word[0] in SURNAMES and len(word) < 4 and self._is_introduced(place)

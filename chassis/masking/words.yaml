@@ -1,4 +1,4 @@
-# The characters and words by which names are told from other text (`names.py`). All are in simplified characters.
+# The characters and words by which names are told from other text (`names.py`, `cues.py`). All are in simplified characters.
 
 # surnames of one character, the most frequent first
 surnames: |
@@ -21,6 +21,19 @@ also_words: |
 # those of them that are surnames if another short word follows
 often_surnames: |
   高黄马石白方金安任常于康关海温江水鲁冷游童钱文
+
+# those of them that are surnames beside a relative or a title, too
+frequent_surnames: |
+  向易
+
+# what often follows a surname that is used as a word, and is in hardly any given name
+no_given_names: |
+  的了着过在是不没与跟及或而但也就都还又再才只很太最更些去到说讲问叫让请找给替帮把被将对从因所以我你您他她它们咱谁这那哪其某每各个位次号岁日点分块钱下里外后内间能会要想该须使用做办当两几半第约等吗呢吧啊呀嘛啦哦么
+
+# characters that are frequent in given names
+in_given_names: |
+  伟刚勇毅俊峰强军平保东文辉力明永健世广志义兴良海山仁波宁贵福生龙元全国胜学祥才发武新利清飞彬富顺信子杰涛昌成康星光天达安中林坚和博诚振思群豪心邦乐功松善庆民友江超浩亮宏斌栋维翔旭鹏泽晨建家树德盛雄
+  秀英华慧美娜静淑惠珠翠雅芝玉萍红玲芬芳燕彩春菊兰凤洁梅琳素云莲雪荣爱霞香月艳瑞佳嘉琼珍莉桂晶秋锦青婷颖丹君欣晓欢丽阳洋宇雨小大金立长正跃卫
 
 # words of one character that stand between names, and are seldom a part of them
 between: |
@@ -50,9 +63,21 @@ titles: |
 introducing: |
   我叫 名叫 叫做 我是 姓名 名字叫 名字是 联系人 本人 经办人 申请人 工号 叫
 
+# people whose name often follows at once, as after a title: 我儿子于洋
+relations: |
+  父亲 母亲 爸爸 妈妈 我爸 我妈 爷爷 奶奶 外公 外婆 公公 婆婆 岳父 岳母 丈夫 妻子 老公 老婆 爱人 老伴 前夫 前妻 儿子 女儿 孩子 小孩 儿媳 女婿 孙子 孙女 外孙 侄子 侄女 外甥
+  哥哥 姐姐 弟弟 妹妹 表哥 表姐 表弟 表妹 舅舅 姑姑 亲戚 家属 男友 女友 邻居 同事 同学 朋友 室友 房东 租客 业主 老板 员工 学生 患者 民警 保安 司机 工作人员 负责人
+
+# after such a word: what begins with a surname, and is far more often no name
+after_people: |
+  于是 于今 于昨 于本 于此 于近 于同 于该 向来 向本 向贵 任何 任务 任性 任职 任教 任由 任意 任命 任凭 付款 付费 付清 付出 付钱 付不 高考 高中 高烧 高兴 高血 高龄 高位 高度 高温 高价
+  高校 高空 高声 高效 高三 高二 高一 马上 马虎 马路 曾经 曾用 方便 方面 方法 方式 方案 白天 白血 白内 白跑 白等 白白 严重 严格 严厉 严肃 周末 周围 周边 周岁 周转 周日 周一 周二 周三 周四 周五
+  周六 何时 何必 许多 许可 许久 许诺 金额 金融 余额 万一 万分 万元 钱包 程序 程度 段时 谢谢 谢绝 黄昏 黄疸 毛病 顾不 顾客 顾虑 范围 郑重 陆续 罗列 田地 张贴 张口 张嘴 苏醒 杜绝 陈述 胡乱
+  胡说 夏天 石头 常年 常常 常住 康复 安排 安全 安置 安装 温柔 温和 游泳 冷漠 冷淡 文化 文件 海外 水平 钟点 戴口 武断 莫名 毕业 焦虑 严禁 江苏 江西 海南 向家 符合 尤其 易过 易感 易怒
+
 # what the dictionary takes for names, and people write about other things
 no_names: |
-  井盖 令牌 依附于 保健 保姆 养老 养老金 养老院 养蜂 冷冰冰 勾选 华为 卡死 卫星 古树名 司法鉴定 周全 和平村 和暖 太久 太贵 孙女 孙子 孤儿 宝宝 宝贝 宣传品 宰客 容缺 封信
+  由于 井盖 令牌 依附于 保健 保姆 养老 养老金 养老院 养蜂 冷冰冰 勾选 华为 卡死 卫星 古树名 司法鉴定 周全 和平村 和暖 太久 太贵 孙女 孙子 孤儿 宝宝 宝贝 宣传品 宰客 容缺 封信
   小姐 居留证 屠宰 师傅 常用语 幼儿园 康复 康复训练 张贴 征兵 慈善 戴帽子 换人 摩托 支付宝 敬老 敬老院 施工图 无人驾驶 明白 曾用名 本专科 林木 段时间 水土保持 永久性
   法律援助 洪水 清真寺 滑雪 玉米 申请书 申请人 白名单 盖房子 盖章 石沉大海 科考 程序修改 简体中文 红绿灯 经审查 维修工 老公 考驾照 英文名 许可 许可法 许可证 谢谢 谢谢您
   通知书 采石 银行卡 阳光 陆生 高德 齐全

@@ -90,6 +90,19 @@ def test_names_are_found_as_they_were_written() -> None:
         "陳女士態度很差": ("陳女士",),
         "请问居住证在哪里办理？需要3天还是5天？": (),
         "Where is the park?": (),
+        # names that are words, too
+        "我儿子于洋有抑郁症": ("于洋",),
+        "我的邻居付强": ("付强",),
+        "我兒子於洋有抑鬱症": ("於洋",),
+        "科长于建国迟到": ("于建国",),
+        "名单：于洋、向阳": ("于洋", "向阳"),
+        "Please thank 王建国先生 for his help.": ("王建国",),
+        "My neighbour 張偉 parks here every day.": ("張偉",),
+        # the same characters in ordinary words
+        "由于医生不在": (),
+        "本人向民政局申请低保": (),
+        "孩子高考，房东付款太慢": (),
+        "I need a 居住证 for my son.": (),
     }
     assert dict(zip(texts, find_names(list(texts)), strict=True)) == texts
 
