@@ -4,6 +4,7 @@
 #let said = json(bytes(sys.inputs.said))
 #let teal = rgb("#0b5d63")
 #let quiet = rgb("#484949")
+#let margin = (x: 24mm, top: 26mm, bottom: 30mm)
 
 #set document(title: said.title, author: said.department, date: datetime(..said.day))
 #set text(
@@ -18,57 +19,88 @@
 #set par(leading: 0.8em, spacing: 1.1em, justify: false)
 #set page(
   paper: "a4",
-  margin: (x: 24mm, top: 26mm, bottom: 30mm),
+  margin: margin,
   background: pdf.artifact(place(center + horizon, rect(width: 100% - 20mm, height: 100% - 20mm, stroke: 1.2pt + teal, inset: 1.4mm, rect(width: 100%, height: 100%, stroke: 0.4pt + teal)))),
+  header: context if counter(page).get().first() > 1 {
+    text(size: 9pt, fill: quiet)[#said.title #h(1fr) #said.number-label #said.number]
+  },
   footer: context align(center, text(size: 8pt, fill: quiet)[#said.footer #h(1em) #counter(page).display("1 / 1", both: true)]),
 )
 #show heading.where(level: 1): it => align(center, block(above: 6mm, below: 4mm, text(size: said.title-size * 1pt, weight: "bold", fill: teal, it.body)))
-#show heading.where(level: 2): it => block(above: 7mm, below: 3mm, text(size: 12pt, weight: "bold", it.body))
+#show heading.where(level: 2): it => block(above: 6mm, below: 3mm, sticky: true, text(size: 12pt, weight: "bold", it.body))
 
-#align(center, text(size: 12pt, weight: "bold", said.department))
-= #said.title
-#align(center, text(fill: quiet)[#said.number-label #said.number])
-#v(4mm)
-
-#let opening = [#for line in said.lines [
-  #broken(par(line))
-]]
-#if said.photo == none { opening } else {
-  grid(columns: (1fr, 28mm), column-gutter: 8mm, opening, image(bytes(said.photo), format: "svg", width: 28mm, alt: said.photo-alt))
+#let opening = {
+  align(center, text(size: 12pt, weight: "bold", said.department))
+  heading(level: 1, said.title)
+  align(center, text(fill: quiet)[#said.number-label #said.number])
+  v(4mm)
+  let lines = for line in said.lines { broken(par(line)) }
+  if said.photo == none { lines } else {
+    grid(columns: (1fr, 28mm), column-gutter: 8mm, lines, image(bytes(said.photo), format: "svg", width: 28mm, alt: said.photo-alt))
+  }
 }
 
-#if said.rows.len() > 0 {
+#let rows(rows, has-header: true) = if rows.len() > 0 {
   set par(leading: 0.65em)
+  let header = table.header(
+    ..said.columns.map(each => table.cell(fill: rgb("#eef5f5"), text(size: 9pt, weight: "bold", fill: teal, each)))
+  )
   table(
     columns: (34%, 1fr),
     inset: (x: 3mm, y: 2.6mm),
-    stroke: (x, y) => (bottom: 0.5pt + luma(190), top: if y == 0 { 0.8pt + teal } else { none }),
-    table.header(
-      ..said.columns.map(each => table.cell(fill: rgb("#eef5f5"), text(size: 9pt, weight: "bold", fill: teal, each)))
-    ),
-    ..said.rows.map(row => (broken(text(weight: "bold", row.at(0))), broken(row.at(1)))).flatten()
+    stroke: (x, y) => (bottom: 0.5pt + luma(190), top: if y == 0 and has-header { 0.8pt + teal } else { none }),
+    ..if has-header { (header,) },
+    ..rows.map(row => (broken(text(weight: "bold", row.at(0))), broken(row.at(1)))).flatten()
   )
 }
 
-#for part in said.parts {
-  heading(level: 2, part.title)
-  for line in part.lines { broken(par(line)) }
+// The end of the text is sticky, so that no seal is on a page without any of it (GB/T 9704-2012, 7.3.5.5).
+#let body(has-pages) = {
+  opening
+  if has-pages and said.parts.len() == 0 and said.rows.len() > 1 {
+    // a single row cannot be sticky, only a table
+    rows(said.rows.slice(0, -1))
+    block(above: 0pt, sticky: true, rows(said.rows.slice(-1), has-header: false))
+  } else {
+    rows(said.rows)
+  }
+  for (at, part) in said.parts.enumerate(start: 1) {
+    heading(level: 2, part.title)
+    for (number, line) in part.lines.enumerate(start: 1) {
+      block(sticky: at == said.parts.len() and number == part.lines.len(), broken(par(line)))
+    }
+  }
+  if said.valid != none { block(above: 5mm, inset: (x: 3mm), sticky: true, text(weight: "bold", said.valid)) }
 }
 
-#v(1fr, weak: true)
-#v(8mm)
-#block(breakable: false, grid(
-  columns: (1fr, 34mm),
-  column-gutter: 8mm,
-  align: (left + bottom, center),
-  [
-    #text(weight: "bold", said.issuer) \
-    #said.issued
-    #if said.valid != none [ \ #said.valid ]
-    #v(3mm)
-    #text(size: 9pt, fill: quiet)[#said.verify \ #link(said.address, said.shown-address) \ #said.code-label #text(weight: "bold", said.code)]
-  ],
-  [
-    #image(bytes(said.qr), format: "svg", width: 34mm, alt: said.qr-alt)
-  ],
+// gateway/official_seals/placing.py finds the date and puts the seal over it: 40 mm wide, from 32 mm above the middle of
+// the date to 8 mm below. This block keeps that space free of everything but the issuer and the date.
+#let closing = block(above: 4mm, breakable: false, grid(
+  columns: (74mm, 1fr),
+  column-gutter: 4mm,
+  align: (left + bottom, center + bottom),
+  {
+    set text(size: 8pt, fill: quiet)
+    set par(leading: 0.6em, spacing: 0.6em)
+    grid(
+      columns: (28mm, 1fr),
+      column-gutter: 2.5mm,
+      align: left + horizon,
+      image(bytes(said.qr), format: "svg", width: 28mm, alt: said.qr-alt),
+      [#said.verify #parbreak() #broken(link(said.address, said.shown-address)) #parbreak() #said.code-label \ #text(size: 9pt, weight: "bold", said.code)],
+    )
+  },
+  pad(top: 25mm, bottom: 7mm, {
+    set par(spacing: 0.8em)
+    par(text(weight: "bold", said.issuer))
+    par(said.issued)
+  }),
 ))
+
+#context {
+  let (width, height) = (page.width - 2 * margin.x, page.height - margin.top - margin.bottom)
+  let has-pages = measure(body(false) + closing, width: width).height > height
+  body(has-pages)
+  if not has-pages { v(1fr) }
+  closing
+}

@@ -5,12 +5,15 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
+import math
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
 from starlette.responses import Response
 
+from chassis.polling import scaled
 from contracts.actors import Actor
 from contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 from gateway.certificates import pdf, photos
@@ -34,11 +37,31 @@ HEADERS: Final = {
 }
 SEALED_LANGUAGE: Final = "zh-Hans"
 """The language of the document that bears the issuer's seal. Documents in other languages are translations of it."""
+SEAL_WAIT_SECONDS: Final = 12.0
+"""How long a printout waits for its seal. The process that asks for seals polls for work every five seconds."""
+SEAL_POLL_SECONDS: Final = 2.0
 
+_PDF: Final = "application/pdf"
 _RECEIPT: Final = Path(__file__).parent / "receipt.typ"
 _printer: Final = ThreadPoolExecutor(1, thread_name_prefix="documents")
 """The thread in which PDFs are made. There is only one, since the compiler makes one document at a time. Documents wait
 here, and not in the threads that files or calls of services need."""
+
+
+@dataclass(frozen=True, slots=True)
+class Printout:
+    """The pages of a document as pictures, and its language."""
+
+    sheets: list[bytes]
+    language: str
+
+
+class SealMissing(Exception):
+    """A document cannot be printed with its seal: that has not come yet, or its file `is_unprintable` (OFD)."""
+
+    def __init__(self, *, is_unprintable: bool) -> None:
+        super().__init__()
+        self.is_unprintable = is_unprintable
 
 
 async def unprinted_in(result: dict[str, Any]) -> list[str]:
@@ -83,25 +106,56 @@ async def draw_up(rpc: Rpc, store: FileStore, printed: dict[str, Any], language:
 async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
     """Return the sealed PDF of a result, or None if there is none in this language."""
     sealed = printed.get("sealed")
-    if not sealed or sealed["media_type"] != "application/pdf":
+    if not sealed or sealed["media_type"] != _PDF:
         return None
     with store_answers():
         return await in_thread(store.read, sealed["id"], part_with(sealed["sha256"]))
 
 
-async def print_out(rpc: Rpc, store: FileStore, actor: Actor, number: str, language: str, base_url: str) -> list[bytes]:
+async def _with_seal(rpc: Rpc, actor: Actor, number: str, printed: dict[str, Any]) -> dict[str, Any]:
+    """Return `printed` with its sealed document, if that comes within `SEAL_WAIT_SECONDS`. `cases.download_result` has
+    requested it already."""
+    if not printed.get("has_seal") or printed.get("sealed"):
+        return printed
+    # a shorter interval for tests is no reason to give up earlier
+    for _ in range(math.ceil(SEAL_WAIT_SECONDS / scaled(SEAL_POLL_SECONDS))):
+        await asyncio.sleep(scaled(SEAL_POLL_SECONDS))
+        try:
+            found = await rpc.by(actor).call(cases.download_sealed_result, number, None)
+        except ActionNotAllowed as error:
+            if UNSEALED not in error.args:
+                raise
+        else:
+            return printed | {"sealed": found["sealed"]}
+    return printed
+
+
+async def print_out(
+    rpc: Rpc, store: FileStore, actor: Actor, number: str, language: str, base_url: str, *, needs_seal: bool = True
+) -> Printout:
     """Return the pages of a result's document as pictures, which a kiosk prints. This is recorded as a download of the
-    result, as with `give_out`, and raises the same errors."""
-    printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, language, None)
+    result, as with `give_out`, and raises the same errors.
+
+    With a seal service, the sealed document is printed, whatever the `language` is. If it does not come in time, raise
+    `SealMissing`. Without `needs_seal`, print a copy instead, which says that it has no seal.
+    """
+    printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, SEALED_LANGUAGE, None)
+    if needs_seal:
+        printed = await _with_seal(rpc, actor, number, printed)
     sealed = await _sealed(store, printed)
     if sealed is not None:
-        document, sheets = sealed, await page_images.sheets(sealed)
+        language, document, sheets = SEALED_LANGUAGE, sealed, await page_images.sheets(sealed)
+    elif needs_seal and printed.get("has_seal"):
+        raise SealMissing(is_unprintable=bool(printed.get("sealed")) and printed["sealed"]["media_type"] != _PDF)
     else:
-        data = said(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
+        say = CATALOGUES[language]
+        data = said(printed, say, base_url, await _photo(rpc, store, printed))
+        if printed.get("has_seal"):
+            data["lines"].append(say("result.copy-without-seal"))
         document, sheets = await asyncio.get_running_loop().run_in_executor(_printer, pdf.make_sheets, data)
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, printed["result"])
-    return sheets
+    return Printout(sheets, language)
 
 
 async def give_out(
@@ -119,10 +173,13 @@ async def give_out(
     if is_head():
         # a HEAD only checks the access: a download would count as handing over the result
         await rpc.by(actor).call(cases.get_result, number, purpose)
-        return only_headers(media_type="application/pdf", headers=HEADERS)
+        return only_headers(media_type=_PDF, headers=HEADERS)
     printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, language, purpose)
+    if actor.channel == "hall" and language == SEALED_LANGUAGE:
+        # a clerk prints it for somebody who stands at the counter, and who will not download it again
+        printed = await _with_seal(rpc, actor, number, printed)
     document = await _sealed(store, printed) or await draw_up(rpc, store, printed, language, base_url)
-    return await _given(rpc, actor, number, language, printed, document, "application/pdf")
+    return await _given(rpc, actor, number, language, printed, document, _PDF)
 
 
 async def give_sealed(rpc: Rpc, store: FileStore, actor: Actor, number: str, *, purpose: str | None = None) -> Response:

@@ -38,7 +38,7 @@ def said(printed: dict[str, Any], say: Catalogue, base_url: str, photo: str | No
         "rows": in_words(printed["fields"], say),
         "parts": _parts(printed, say) if is_decision else [],
         "issuer": say("result.issued-by", department=department),
-        "issued": say("result.issued-on", day=say.day(printed["issued_on"])),
+        "issued": date_line(printed, say),
         "valid": None if is_decision else _validity(printed, say),
         "verify": say("result.verify-at"),
         "address": address,
@@ -55,6 +55,11 @@ def script_of(say: Catalogue) -> dict[str, Any]:
     """Return the options for typesetting a document in this language: language, region and fonts."""
     lang, region = _LOCALES[say.language]
     return {"lang": lang, "region": region, "fonts": [f"Noto Sans {script}" for script in _FONTS[say.language]]}
+
+
+def date_line(printed: dict[str, Any], say: Catalogue) -> str:
+    """Return the line with the date of issue. The seal is placed by searching the PDF for it."""
+    return say("result.issued-on", day=say.day(printed["issued_on"]))
 
 
 def _validity(printed: dict[str, Any], say: Catalogue) -> str | None:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-import pypdfium2
-
 from gateway.certificates.giving import SEALED_LANGUAGE
+from gateway.certificates.wording import date_line
 from gateway.languages import CATALOGUES
-from gateway.official_seals.service import PDF, Document, Place, Refused, Sealed
+from gateway.official_seals.placing import place_of
+from gateway.official_seals.service import PDF, Document, Refused, Sealed
 
 OFD: Final = "application/ofd"
 """The type of fixed documents in China (GB/T 33190). Such a file is a ZIP."""
@@ -16,16 +16,12 @@ OFD: Final = "application/ofd"
 ASKED: Final = f"{0:012d}-{0:016x}"
 """The object in the file store with the document that the service was asked to seal."""
 
-_BOX: Final = (200, 124, 313, 237)
-"""Where the seal is on the last page: over the issuer's name and the date, as on paper. It is 40 mm wide."""
-
 
 def of(task: dict[str, Any], pdf: bytes) -> Document:
     """Return the document for the seal service. `task` is one of `cases.take_due_seals`."""
-    opened = pypdfium2.PdfDocument(pdf)
-    pages = len(opened)
-    opened.close()
-    return Document(task["id"], pdf, Place(pages, *_BOX), _data(task["printed"]), task["identifier"])
+    printed = task["printed"]
+    place = place_of(pdf, date_line(printed, CATALOGUES[SEALED_LANGUAGE]))
+    return Document(task["id"], pdf, place, _data(printed), task["identifier"])
 
 
 def _data(printed: dict[str, Any]) -> dict[str, Any]:

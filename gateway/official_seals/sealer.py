@@ -154,8 +154,8 @@ class Sealer:
         kept = await self._rpc.by(SYSTEM).call(cases.save_sealed, seal_id, sealed.identifier, document)
         if kept is None:
             await in_thread(self._store.remove, seal_id)
-            # this process was held up, and the service may have made the seal after its last withdrawal. `cases` has
-            # forgotten the seal, so nobody else can tell the service
+            # this process was held up, and the service may have made the seal after its last withdrawal. `cases`
+            # repeats that, too, but not for a seal that release 0.4 has withdrawn
             with outside.timed(outside.SEALS, NoAnswer):
                 await self._ask(self._service.withdraw(sealed.identifier or seal_id, "changed"))
         else:

@@ -4,7 +4,7 @@
 #let step = calc.min(30deg, 250deg / name.len())
 
 #set page(width: 40mm, height: 40mm, margin: 0mm, fill: none)
-#set text(font: ("Noto Sans SC", "Noto Sans TC"), size: 4.6mm, weight: "bold", fill: red)
+#set text(font: ("Noto Sans SC", "Noto Sans TC"), size: calc.min(4.6mm, 14.6mm * step.rad()), weight: "bold", fill: red)
 
 #place(center + horizon, circle(radius: 19mm, stroke: 1mm + red))
 #let corner(each) = {
@@ -16,4 +16,5 @@
   let angle = (place-of - (name.len() - 1) / 2) * step
   place(center + horizon, dx: 14.6mm * calc.sin(angle), dy: -14.6mm * calc.cos(angle), rotate(angle, each))
 }
-#place(center + horizon, dy: 11mm, text(size: 2.6mm)[演示用章])
+// above the star, because the issuer and the date show through below it
+#place(center + horizon, dy: -8.4mm, text(size: 2.6mm)[演示用章])

@@ -72,9 +72,8 @@ def test_a_citizen_gets_a_document_that_counts_everywhere(
     assert {"language": "zh-Hans", "sha256": hashlib.sha256(document).hexdigest()} in digests
 
 
-def test_a_kiosk_prints_the_sealed_document(browser, base, people: People) -> None:  # noqa: F811
+def test_a_kiosk_prints_the_sealed_document_right_after_the_approval(browser, base, people: People) -> None:  # noqa: F811
     number = approved(people)
-    sealed(people, number)
     with at_kiosk(browser, base, "citizen", "zh-Hans") as kiosk:
         kiosk.goto("/kiosk/print")
         follow(kiosk.locator(f"form[action='/kiosk/print/results/{number}'] button"))

@@ -4,6 +4,7 @@ database is a real one, and the seal service is that of a local platform, which 
 import asyncio
 import io
 from concurrent.futures import ThreadPoolExecutor, wait
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from threading import Thread
 
@@ -18,12 +19,12 @@ from gateway.files.store import FileStore
 from gateway.official_seals import http_service, sealer
 from gateway.official_seals.documents import ASKED, OFD
 from gateway.official_seals.sealer import Sealer
-from gateway.official_seals.service import NoAnswer
+from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.rpc.calls import Calls
 from onehall.local import seal_authority, seal_service
 from services.cases import commands
+from services.cases.results import abandoned_seals, metrics, queries, seal_store, sealing
 from services.cases.results import commands as commands_of_results
-from services.cases.results import metrics, queries, seal_store, sealing
 from services.cases.results.domain import ERROR
 from services.cases.second_officer.domain import ALONE_FOR
 from tests.documents import checked
@@ -117,6 +118,7 @@ class City(Office):
 def city(cases_database, service, tmp_path):
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM result_seals"))
+        session.execute(text("DELETE FROM abandoned_seals"))
     return City(cases_database, service, tmp_path / "files")
 
 
@@ -445,31 +447,84 @@ def test_a_seal_whose_withdrawal_had_no_answer_is_not_used_again(city):
     assert city.sealed(number)
 
 
-def test_a_seal_that_the_service_makes_after_its_withdrawal_is_withdrawn(city):
+class Queueing:
+    """An adapter whose requests wait in the service's queue until `catch_up`. With `acknowledges`, the service gives an
+    identifier; otherwise the request times out."""
+
+    def __init__(self, service, *, acknowledges=False):
+        self.service, self.acknowledges = service, acknowledges
+
+    async def seal(self, document):
+        self.document = document
+        if self.acknowledges:
+            return Sealed(f"seal-{document.id}")
+        raise NoAnswer("timeout")
+
+    async def close(self): ...
+
+    def catch_up(self):
+        async def send():
+            connected = http_service.connect(self.service.url, seal_service.SECRET)
+            await connected.seal(self.document)
+            await connected.close()
+
+        asyncio.run(send())
+
+
+@pytest.mark.parametrize(
+    ("delay", "acknowledges"), [(timedelta(), False), (timedelta(hours=2), True), (timedelta(days=10), False)]
+)
+def test_a_seal_that_the_service_makes_after_its_withdrawal_is_withdrawn(city, delay, acknowledges):
     number = city.approve()
     city.later = SOON
-    queued = []
-
-    class Queueing(http_service.HttpSealService):
-        async def seal(self, document):
-            queued.append(document)
-            raise NoAnswer("timeout")
-
-    async def catch_up():
-        connected = http_service.connect(city.service.url, seal_service.SECRET)
-        await connected.seal(queued[0])
-        await connected.close()
-
-    city.seal(Queueing(http_service.connect(city.service.url, seal_service.SECRET)._http))
+    queue = Queueing(city.service, acknowledges=acknowledges)
+    city.seal(queue)
     city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
-    city.later += timedelta(seconds=10)
-    city.seal()
-    asyncio.run(catch_up())
+    for pause in (timedelta(seconds=10), delay, delay / 2):
+        city.later += pause
+        city.seal()
+    queue.catch_up()
     assert not city.service.withdrawn
-    city.later += timedelta(minutes=30)
+    city.later += min(max(delay * 2, timedelta(minutes=30)), timedelta(days=1))
     city.seal()
-    assert city.service.withdrawn == {queued[0].id: "misused"}
+    assert city.service.withdrawn == {queue.document.id: "misused"}
     assert city.row(number).asked_at is None
+
+
+def test_withdrawals_are_repeated_for_a_month_and_do_not_delay_the_next_seal(city):
+    number = city.approve()
+    city.later = SOON
+    queue = Queueing(city.service)
+    city.seal(queue)
+    extend = text("UPDATE results SET valid_until = '2040-01-31' WHERE number = :number")
+    city.within(lambda tx: tx.session.execute(extend, {"number": number}))
+    for _ in range(2):
+        city.later += timedelta(seconds=10)
+        city.seal()
+    assert city.sealed(number)
+
+    queue.catch_up()
+    # the last repetition, too, needs a confirmation
+    for mood, withdrawn in (("busy", {}), ("", {queue.document.id: "changed"}), ("", {})):
+        city.service.mood, city.service.withdrawn = mood, {}
+        city.later += abandoned_seals.REPEATED_FOR
+        city.seal()
+        assert city.service.withdrawn == withdrawn
+
+
+def test_a_printout_of_a_kiosk_delivers_the_case_only_with_its_seal(city):
+    number = city.approve()
+    at_kiosk = replace(city.citizen, channel="kiosk")
+
+    def delivered_by(sha256):
+        result = city.download(number)["result"]
+        city.within(commands_of_results.note_download, number, "zh-Hans", sha256, result, actor=at_kiosk)
+        return city.within(queries.get_result, number, None, actor=city.citizen)["delivered_by"]
+
+    assert delivered_by("d" * 64) is None
+    city.seal()
+    assert delivered_by("d" * 64) is None
+    assert delivered_by(city.row(number).sha256) == "download"
 
 
 def test_a_last_day_that_changes_while_a_seal_is_taken_is_noticed(city):

@@ -12,7 +12,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed
-from gateway.certificates.giving import print_out, print_receipt, why_unmade
+from gateway.certificates.giving import SealMissing, print_out, print_receipt, why_unmade
 from gateway.certificates.wording import qr, script_of
 from gateway.pages import standing
 from gateway.pages.documents import OPEN
@@ -50,15 +50,17 @@ def _has_decision_to_print(case: dict[str, Any], certified: Collection[str]) -> 
 
 @router.post("/results/{number:code}")
 async def print_result(page: ThisPage, number: str) -> Response:
-    await page.form()
-    state = page.request.app.state
+    needs_seal = (await page.form()).get("despite") != "no-seal"
+    state, language = page.request.app.state, page.say.language
     try:
-        sheets = await print_out(
-            page.rpc, state.files.store, page.actor, number, page.say.language, state.settings.base_url
+        printout = await print_out(
+            page.rpc, state.files.store, page.actor, number, language, state.settings.base_url, needs_seal=needs_seal
         )
+    except SealMissing as missing:
+        return page.render("kiosk_no_seal.html", case=number, is_unprintable=missing.is_unprintable)
     except ActionNotAllowed as error:
         return page.render("kiosk_print.html", 409, certificates=[], decisions=[], receipts=[], fault=why_unmade(error))
-    return _printing(page, sheets)
+    return _printing(page, printout.sheets, is_in_other_language=printout.language != language)
 
 
 @router.post("/receipts/{number:code}")
@@ -95,13 +97,14 @@ def _rows(page: Page, case: dict[str, Any], code: str | None, filed: date) -> li
     ]
 
 
-def _printing(page: Page, sheets: list[bytes]) -> Response:
+def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = False) -> Response:
     """Answer with a page that prints these pictures as soon as it is loaded. The browser keeps nothing of the page
     (`Cache-Control`), not even the pictures."""
     return page.render(
         "kiosk_sheets.html",
         headers={"Cache-Control": "no-store", "Refresh": f"{SECONDS}; url={page.place.base}/print"},
         sheets=list(map(_address, sheets)),
+        is_in_other_language=is_in_other_language,
     )
 
 

@@ -105,6 +105,14 @@ CREATE FUNCTION wake() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify(TG_TABLE_NAME, ''); RETURN NULL; END $$;
 
+CREATE TABLE abandoned_seals (
+    id uuid NOT NULL,
+    identifier text,
+    reason text NOT NULL,
+    withdrawn_at timestamp with time zone NOT NULL,
+    next_at timestamp with time zone NOT NULL
+);
+
 CREATE TABLE account_differences (
     number text NOT NULL,
     item text NOT NULL,
@@ -1063,7 +1071,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0082');
+INSERT INTO alembic_version VALUES ('0083');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1082,6 +1090,9 @@ INSERT INTO history VALUES (0);
 INSERT INTO open_figures_counted VALUES (true, '-infinity');
 
 INSERT INTO region_figures_counted VALUES (true, 0);
+
+ALTER TABLE ONLY abandoned_seals
+    ADD CONSTRAINT abandoned_seals_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY account_differences
     ADD CONSTRAINT account_differences_pkey PRIMARY KEY (number, item);
@@ -1352,6 +1363,8 @@ ALTER TABLE ONLY webhook_deliveries
 
 ALTER TABLE ONLY webhooks
     ADD CONSTRAINT webhooks_pkey PRIMARY KEY (subscription);
+
+CREATE INDEX abandoned_seals_due ON abandoned_seals USING btree (next_at);
 
 CREATE INDEX attachments_of_case ON attachments USING btree (number) WHERE (number IS NOT NULL);
 

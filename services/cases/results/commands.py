@@ -65,9 +65,9 @@ def download_result(
 def note_download(tx: Transaction, number: str, language: str, sha256: str, made_of: str) -> None:
     """Record that a document of the result was made and given out, with the recipient and the document's digest.
 
-    For the holder this counts as delivery. `made_of` is the id of the result in the document, because another decision
-    may have issued a new result since then. Raise `NotFound`, `ActionNotAllowed` if the result is no longer valid, or
-    `InvalidInput`.
+    For the holder this counts as delivery, unless a kiosk has printed it without its seal. `made_of` is the id of the
+    result in the document, because another decision may have issued a new result since then. Raise `NotFound`,
+    `ActionNotAllowed` if the result is no longer valid, or `InvalidInput`.
     """
     if language not in LANGUAGES:
         raise InvalidInput([Fault(pointer="/language", rule="enum", value=list(LANGUAGES))])
@@ -93,7 +93,9 @@ def note_download(tx: Transaction, number: str, language: str, sha256: str, made
             "hall": by.counter,
         },
     )
-    if tx.actor.subject == case.applicant:
+    # whoever has left a kiosk with a copy without the seal still waits for the result
+    is_copy = by.channel == "kiosk" and sealing.lacks_seal(tx, result, sha256)
+    if tx.actor.subject == case.applicant and not is_copy:
         item = tx.item(case.item, case.item_version)
         _deliver_by_download(tx, case, item, result)
 

@@ -73,7 +73,6 @@ _BEGIN = text(
     " WHERE results.id = result_seals.result AND result = ANY (CAST(:results AS uuid[]))"
 )
 _GIVE_UP = text("UPDATE result_seals SET valid_until = :day WHERE result = ANY (CAST(:results AS uuid[]))")
-_LOOK_AGAIN = text("UPDATE result_seals SET next_at = :at, fault = NULL, tries = 0 WHERE id = CAST(:id AS uuid)")
 _REST = text("UPDATE result_seals SET next_at = NULL WHERE result = ANY (CAST(:results AS uuid[]))")
 _PUT_OFF = text(
     """
@@ -141,11 +140,6 @@ def begin(session: Session, results: Sequence[str], now: datetime) -> None:
 def give_up(session: Session, results: Sequence[str]) -> None:
     """Note that the seal service is told to withdraw these seals. It may do that even if its answer is lost."""
     session.execute(_GIVE_UP, {"results": list(results), "day": GIVEN_UP})
-
-
-def look_again(session: Session, seal_id: str, at: datetime) -> None:
-    """Let a seal be due again at this time."""
-    session.execute(_LOOK_AGAIN, {"id": seal_id, "at": at})
 
 
 def rest(session: Session, results: Sequence[str]) -> None:

@@ -7,7 +7,7 @@ ends, or its last day changes, the seal is withdrawn. A trigger of the table let
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
@@ -17,7 +17,7 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from services.cases import looks
 from services.cases.attachments.views import to_check_view
-from services.cases.results import domain, seal_store, store
+from services.cases.results import abandoned_seals, domain, seal_store, store
 from services.cases.results.domain import Content, Result
 from services.cases.results.limits import ResultKeys, too_many
 from services.cases.results.photos import photo_of
@@ -33,8 +33,6 @@ MOST: Final = 4
 """How many seals one call takes."""
 LEASE: Final = timedelta(minutes=3)
 """After this time, somebody else may take a seal whose process has died."""
-UNDER_WAY: Final = timedelta(minutes=30)
-"""How long a request that had no answer may still reach the seal service, or wait in its queue."""
 SEALED_ANYWAY: Final = timedelta(days=30)
 """Results up to this age are sealed without a request. Older ones are sealed when somebody downloads them."""
 
@@ -55,6 +53,14 @@ def sealed_of(tx: Transaction, result: Result) -> dict[str, Any] | None:
     if seal is None or seal.asked_at is None:
         seal_store.plan(tx.session, result.id, tx.now)
     return _document(seal, result) if seal else None
+
+
+def lacks_seal(tx: Transaction, result: Result, sha256: str) -> bool:
+    """Return whether the city seals its results, and the document with this digest is not the sealed one."""
+    if not tx.has_seals:
+        return False
+    seal = seal_store.find(tx.session, result.id)
+    return seal is None or seal.sha256 != sha256
 
 
 def _document(seal: ResultSeal, result: Result) -> dict[str, Any] | None:
@@ -119,7 +125,13 @@ def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
     document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn.
     """
     _require_platform(tx.actor)
-    seals = seal_store.take_due(tx.session, tx.now, tx.now + LEASE, min(most, MOST))
+    most = min(most, MOST)
+    seals = seal_store.take_due(tx.session, tx.now, tx.now + LEASE, most)
+    repeated = abandoned_seals.take_due(tx.session, tx.now, most - len(seals))
+    return [*_tasks_of(tx, seals), *repeated]
+
+
+def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, Any]]:
     if not seals:
         return []
     results = store.load_by_id(tx.session, tx.seals.results, [seal.result for seal in seals])
@@ -170,6 +182,7 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     seal_store.keep(tx.session, seal_id, _short(identifier), **kept, now=tx.now)
     seal = seal_store.find_by_id(tx.session, seal_id)
     if seal is None or seal.sha256 is None:
+        abandoned_seals.note_answer(tx.session, seal_id, _short(identifier), tx.now)
         return None
     result, _ = store.load_by_id(tx.session, tx.seals.results, [seal.result])[seal.result]
     # everybody who verifies the result can compare it. If the result has ended or changed meanwhile, nobody gets this
@@ -183,22 +196,24 @@ def put_off_seal(tx: Transaction, seal_id: str, identifier: str | None, fault: s
     """Schedule another request to the seal service. `fault` is the reason if it has refused."""
     _require_platform(tx.actor)
     seal_store.put_off(tx.session, seal_id, _short(identifier), _short(fault), tx.now)
+    if identifier:
+        abandoned_seals.note_answer(tx.session, seal_id, _short(identifier), tx.now)
 
 
 def save_withdrawn_seal(tx: Transaction, seal_id: str) -> None:
     """Save that the seal service has withdrawn a seal. If the result is valid, it gets another one.
 
-    A service also confirms the withdrawal of a seal that it does not know yet, and may make it afterwards. So if the
-    service has never acknowledged the seal, the withdrawal is sent again when the request to seal can no longer be
-    under way.
+    A service also confirms the withdrawal of a seal that it has not made yet, and may make it afterwards. So if it has
+    never returned the sealed document, the withdrawal is repeated (`abandoned_seals`).
     """
     _require_platform(tx.actor)
     seal = seal_store.find_by_id(tx.session, seal_id)
-    unknown_since = seal.asked_at if seal and not (seal.identifier or seal.sha256) else None
-    if unknown_since and tx.now < unknown_since + UNDER_WAY:
-        seal_store.look_again(tx.session, seal_id, unknown_since + UNDER_WAY)
-    else:
-        seal_store.begin_anew(tx.session, seal_id, tx.now)
+    if seal is None:
+        abandoned_seals.note_withdrawn(tx.session, seal_id, tx.now)
+        return
+    if seal.sha256 is None:
+        abandoned_seals.add(tx.session, seal_id, tx.now)
+    seal_store.begin_anew(tx.session, seal_id, tx.now)
 
 
 def _short(text: str | None) -> str | None:

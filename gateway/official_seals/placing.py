@@ -1,0 +1,48 @@
+"""Finds where the seal belongs on a document: over the date and the issuer's name, as on paper."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from typing import Final
+
+import pypdfium2
+
+from gateway.official_seals.service import Place
+
+_SIZE: Final = 113
+"""The width and height of a seal in points: 40 mm."""
+_BELOW: Final = 23
+"""How far the seal reaches below the middle of the date, in points. The issuer and the date are then in its lower half
+(GB/T 9704-2012, 7.3.5.1). `document.typ` keeps this space free."""
+_FIXED: Final = (200, 124, 313, 237)
+"""The box that release 0.4 has asked for on every document. Its documents have the date on the left."""
+
+
+def place_of(pdf: bytes, date_line: str) -> Place:
+    """Return the place for the seal on the last page. `date_line` is the line of the document that has its date.
+
+    The place is read from the PDF itself, since a retry sends the stored document, which a previous release may have
+    made.
+    """
+    with closing(pypdfium2.PdfDocument(pdf)) as document:
+        pages = len(document)
+        page = document[pages - 1]
+        width = page.get_width()
+        x, y = _middle_of(page.get_textpage(), date_line)
+    if x < width / 2 and _FIXED[1] < y < _FIXED[3]:
+        # the service may know this request already, and expects a retry to be the same
+        return Place(pages, *_FIXED)
+    left, bottom = round(x - _SIZE / 2), round(y - _BELOW)
+    return Place(pages, left, bottom, left + _SIZE, bottom + _SIZE)
+
+
+def _middle_of(text: pypdfium2.PdfTextPage, line: str) -> tuple[float, float]:
+    """Return the middle of a line of the page. The last match counts, because an answer or a reason may quote the line.
+    Spaces are ignored: PDFium guesses them from the gaps between characters."""
+    characters = [chr(pypdfium2.raw.FPDFText_GetUnicode(text, index)) for index in range(text.count_chars())]
+    visible = [index for index, character in enumerate(characters) if not character.isspace()]
+    needle = "".join(line.split())
+    start = "".join(characters[index] for index in visible).rindex(needle)
+    left, bottom, _, top = text.get_charbox(visible[start])
+    right = text.get_charbox(visible[start + len(needle) - 1])[2]
+    return (left + right) / 2, (bottom + top) / 2

@@ -1,0 +1,64 @@
+"""Seals that were withdrawn before the seal service had returned their document.
+
+The request may still wait in a queue of the service, which then seals a result that has ended or changed. We might
+never hear of that. So the withdrawal is repeated for `REPEATED_FOR`, and each pause is as long as the time since the
+first withdrawal, within `FIRST_PAUSE` and `LONGEST_PAUSE`.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.database import Session
+
+FIRST_PAUSE: Final = timedelta(minutes=30)
+LONGEST_PAUSE: Final = timedelta(days=1)
+REPEATED_FOR: Final = timedelta(days=30)
+
+_ADD = text(
+    """
+    INSERT INTO abandoned_seals (id, identifier, reason, withdrawn_at, next_at)
+    SELECT s.id, s.identifier, coalesce(r.end_reason, 'changed'), :now, :next_at
+    FROM result_seals s JOIN results r ON r.id = s.result WHERE s.id = CAST(:id AS uuid)
+    ON CONFLICT DO NOTHING
+    """
+)
+# the next repetition is also the retry of this one, if it fails
+_TAKE = text(
+    """
+    UPDATE abandoned_seals
+    SET next_at = :now + least(CAST(:longest AS interval), greatest(CAST(:first AS interval), :now - withdrawn_at))
+    WHERE id IN (
+        SELECT id FROM abandoned_seals WHERE next_at <= :now ORDER BY next_at, id LIMIT :most FOR UPDATE SKIP LOCKED
+    ) RETURNING CAST(id AS text) AS id, identifier, reason AS withdrawn_for
+    """
+)
+_ANSWERED = text(
+    "UPDATE abandoned_seals SET identifier = coalesce(:identifier, identifier), next_at = :now"
+    " WHERE id = CAST(:id AS uuid)"
+)
+_FORGET = text("DELETE FROM abandoned_seals WHERE id = CAST(:id AS uuid) AND withdrawn_at <= :before")
+
+
+def add(session: Session, seal_id: str, now: datetime) -> None:
+    """Schedule the repeated withdrawal of a seal that is still in `result_seals`."""
+    session.execute(_ADD, {"id": seal_id, "now": now, "next_at": now + FIRST_PAUSE})
+
+
+def take_due(session: Session, now: datetime, most: int) -> list[dict[str, Any]]:
+    """Return the withdrawals that are due, as tasks of `sealing.take_due_seals`, and schedule their next repetition."""
+    values = {"now": now, "most": most, "first": FIRST_PAUSE, "longest": LONGEST_PAUSE}
+    return [dict(row) for row in session.execute(_TAKE, values).mappings()] if most > 0 else []
+
+
+def note_answer(session: Session, seal_id: str, identifier: str | None, now: datetime) -> None:
+    """Withdraw the seal again at once, because the service has answered the request for it after all."""
+    session.execute(_ANSWERED, {"id": seal_id, "identifier": identifier, "now": now})
+
+
+def note_withdrawn(session: Session, seal_id: str, now: datetime) -> None:
+    """Forget the seal if the withdrawal that the service has just confirmed was the last one."""
+    session.execute(_FORGET, {"id": seal_id, "before": now - REPEATED_FOR})
