@@ -37,7 +37,11 @@ def container_of(service: Service, volumes: Path) -> Container:
         return Container(service.name, command, service.environment, mounts, is_read_only=is_read_only)
     if image == "rabbitmq":
         # in the image, the start script may write here
-        mounts.insert(0, _mount("broker-settings:/etc/rabbitmq/conf.d", service, volumes))
+        settings = _mount("broker-settings:/etc/rabbitmq/conf.d", service, volumes)
+        for mount in mounts:
+            if mount.target.startswith(settings.target):
+                (settings.source / Path(mount.target).name).touch()
+        mounts.insert(0, settings)
     command, more = _OF_OTHERS[image](service)
     return Container(service.name, command, service.environment | more, mounts, OTHERS, is_read_only=False)
 
