@@ -61,9 +61,6 @@ def test_a_clerk_files_for_the_citizen_at_the_counter(browser, base, people):  #
         for original in page.locator("[name=seen]").all():
             original.check()
         press(page, "apply.submit")
-        # the example has the ID number of somebody else
-        expect(page.locator("#other-person a")).to_have_attribute("href", "/hall/visit/authority")
-        press(page, "apply.submit")
         expect_history(page, "case.submitted")
         number = page.locator(".oh-number").first.inner_text()
         press(page, "hall.end")

@@ -505,5 +505,6 @@ def test_a_valid_certificate_on_an_untrue_declaration_is_listed_until_it_is_revo
         number,
     )
     assert upgrade.findings(number) == ["certificates-restored-wrongly"]
-    office.do(OFFICER, downloads.revoke_result, number, "error", "because")
+    supervisor = replace(OFFICER, roles=("officer", "supervisor"))
+    office.do(supervisor, downloads.revoke_result, number, "false-statement", "because")
     assert upgrade.findings(number) == []
