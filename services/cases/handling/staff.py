@@ -230,7 +230,7 @@ class Officer(NamedTuple):
 
 def list_officers(tx: Transaction, department: str, region: str) -> list[Officer]:
     """Return the people to whom cases of this department and region can be assigned."""
-    where = {"department": department, "region": region, "applicant": "", "since": tx.now - REMEMBERED}
+    where = {"department": department, "region": region, "excluded": "", "since": tx.now - REMEMBERED}
     return [Officer(*row) for row in tx.session.execute(_OFFICERS, where)]
 
 

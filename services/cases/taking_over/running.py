@@ -138,7 +138,7 @@ def _latest(number: str, rows: Sequence[Row], found: Found) -> Row | None:
             place = _place(other if _case_in(row) == _case_in(first) else first, row)
             found.fail(row, [row.fault(f"project_no {number} is also in {place}, for another case. Both are left out")])
         return None
-    latest = max(reversed(rows), key=_changed_at)
+    latest: Row = max(reversed(rows), key=_changed_at)
     for row in rows:
         if row is not latest:
             found.leave_out(row, "repeated", f"{_place(latest, row)} counts for this case")
