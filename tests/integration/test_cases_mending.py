@@ -306,8 +306,8 @@ def former_database(servers, monkeypatch, tmp_path):
 
 def test_papers_that_were_counted_as_not_accepted_are_counted_again_after_an_upgrade(former_database, monkeypatch):
     with former_database.transaction() as session:
-        # today's code files the case, and writes a column that came later
-        session.execute(text("ALTER TABLE cases ADD COLUMN reach text"))
+        # today's code files the case, and writes columns that came later
+        session.execute(text("ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text"))
         office = Office(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
         with monkeypatch.context() as former:
