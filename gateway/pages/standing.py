@@ -105,6 +105,9 @@ def for_callers(file: dict[str, Any], say: Catalogue) -> str:
     if not file["case"]["answer_by"]:
         return stands
     until = say("case.answer-by-staff", day=say.last_day(file["case"]["answer_by"]))
+    if file.get("call"):
+        # the request has reached nobody, so the case does not lapse on that day
+        return say("stands.sentences", first=stands, second=until)
     return say(
         "stands.sentences", first=stands, second=say("stands.sentences", first=until, second=say("case.lapses-then"))
     )

@@ -247,8 +247,10 @@ UNREACHED = {"reach": "unreached", "phone": "0826-2222222", "postal_address": "<
 
 
 def test_the_officer_is_asked_to_call_and_records_it() -> None:
-    rpc, door = staff(file={"call": UNREACHED}, record_call=None)
+    waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
+    rpc, door = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)
     page = door.get(PAGE, headers=ENGLISH).text
+    assert say("case.lapses-then") not in page
     assert "0826-2222222" in page
     assert "&lt;b&gt;1 Long Road" in page
     assert door.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
