@@ -369,9 +369,9 @@ events:
       如果您来不了，请尽早给我们打电话。恢复办理之前，这段时间不计入办理期限。
 
   case.appointment-moved:
-    subject: "约定的时间或地点有变化{% if by %}，现为{{ by }}{% endif %}：{{ item }}"
+    subject: "约定的见面有变化{% if by %}，现为{{ by }}{% endif %}：{{ item }}"
     body: |
-      您的“{{ item }}”申请（{{ number }}）约定的时间或地点有变化，以这次通知为准：
+      您的“{{ item }}”申请（{{ number }}）约定的见面有变化，以这次通知为准：
 
       时间：{{ until }}{% if time %} {{ time }}{% endif %}
 

@@ -369,9 +369,9 @@ events:
       如果您來不了，請盡早致電我們。恢復辦理之前，這段時間不計入辦理期限。
 
   case.appointment-moved:
-    subject: "約定的時間或地點有變化{% if by %}，現為{{ by }}{% endif %}：{{ item }}"
+    subject: "約定的見面有變化{% if by %}，現為{{ by }}{% endif %}：{{ item }}"
     body: |
-      您的「{{ item }}」申請（{{ number }}）約定的時間或地點有變化，以這次通知為準：
+      您的「{{ item }}」申請（{{ number }}）約定的見面有變化，以這次通知為準：
 
       時間：{{ until }}{% if time %} {{ time }}{% endif %}
 
