@@ -18,8 +18,8 @@ _HOW: Final = frozenset(("pattern", "format", "enum", "const"))
 _ADDRESSES: Final = frozenset(("address", "registered-address", "postal-address"))
 _IS_NAME: Final = re.compile("(?<!成员)(?<!人员)姓名$")
 _IS_ADDRESS: Final = re.compile("地址|住址|住所|经营场所")
-_TAKES_NUMBERS: Final = re.compile("联系|联络|备注|说明")
-"""Titles of fields in which a bare number is an answer: somebody to call may be given by the number alone."""
+_TAKES_NUMBERS: Final = re.compile("联系|联络|备注|说明|号码|编号|代码|编码|[票单证账卡]号")
+"""Titles of fields in which a bare number is an answer: they ask for one, or for somebody to call."""
 
 # 和 is also a surname: 和前进 is somebody, and 和前面一样 is not
 _AS_ABOVE: Final = re.compile(

@@ -352,7 +352,7 @@ def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
     first = city.file(REFUND, invoice_number=f"0{digits}")
     for spelled in (digits, f"NO0{digits}", f"NO{digits}"):
         assert first in city.told(city.file(REFUND, invoice_number=spelled))
-    assert repeats.domain.spelled(f"发票号码：№ 00{digits}") == digits
+    assert {repeats.domain.spelled(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")} == {digits}
     assert [repeats.domain.spelled(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
 
 

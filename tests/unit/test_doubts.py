@@ -183,3 +183,9 @@ def test_what_nobody_is_called_is_no_name(text):
 )
 def test_addresses_say_where_somebody_lives(address, is_one):
     assert (found("elderly-card", address=address) == []) is is_one
+
+
+def test_digits_are_an_answer_where_a_number_is_asked_for() -> None:
+    invoice = {"type": "string", "maxLength": 40, "x-title": {"zh-Hans": "发票号码"}}
+    item = {"form": {"properties": {"invoice": invoice}, "required": ["invoice"]}}
+    assert find_doubts(item, {"invoice": "088001"}) == []

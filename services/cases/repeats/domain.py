@@ -14,10 +14,11 @@ _TEXTS: Final = 3
 """The version of `Counted.text`. Raise it whenever this module makes another text of the same answers: older cases are
 then read again."""
 
-_BEFORE_NUMBER: Final = re.compile(
-    r"^(?:[\u4e00-\u9fff]{0,6}?(?:编号|編號|号码|號碼|票号|票號))?(?:number|no|nr)?0*(?=[0-9])"
+_AROUND_NUMBER: Final = re.compile(
+    r"^(?:[\u4e00-\u9fff]{0,6}?(?:编号|編號|号码|號碼|票号|票號|单号|單號))?(?:number|no|nr|第)?0*(?=[0-9])"
+    r"|(?<=[0-9])[号號]$"
 )
-"""Matches what people put before a number or leave out: a label such as "No.", and leading zeros."""
+"""Matches what people put around a number or leave out: a label such as "No." or 第…号, and leading zeros."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +56,7 @@ def spelled(answer: object) -> str:
         return json.dumps(answer, sort_keys=True)
     # `casefold` may undo the first normalisation
     text = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", answer or "").casefold())
-    return _BEFORE_NUMBER.sub("", "".join(filter(str.isalnum, text)))
+    return _AROUND_NUMBER.sub("", "".join(filter(str.isalnum, text)))
 
 
 def pays_out(item: Mapping[str, Any]) -> bool:

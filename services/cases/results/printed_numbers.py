@@ -27,7 +27,9 @@ MAX_COMPARED: Final = 20
 
 _MIN_DIGITS: Final = 4
 _PERSONAL_FORMATS: Final = ("citizen-id", "identity-document", "telephone", "email")
-_LABEL: Final = re.compile(r"^(?:no|[\u4e00-\u9fff]{0,8}?(?:编号|編號|号码|號碼|代码|代碼|单号|單號))(?=[0-9a-z])")
+_LABEL: Final = re.compile(
+    r"^(?:no|第|[\u4e00-\u9fff]{0,8}?(?:编号|編號|号码|號碼|代码|代碼|单号|單號))(?=[0-9a-z])|(?<=[0-9])[号號]$"
+)
 _DOCUMENT_NUMBER: Final = re.compile("([0-9]{18})([0-9]{1,4})")
 
 _SAVE: Final = text(
