@@ -180,8 +180,7 @@ class _Run:
         with self._transaction() as tx:
             prepared = commands.prepare(tx, cases, accounts)
             if not self.report.is_dry:
-                # so a repeated run adds or corrects the addresses of cases that are here already
-                contacts.keep(tx, cases, prepared.known)
+                contacts.complete(tx, cases, prepared.known)
         ready, applicants = self._open_accounts(prepared.new, cards)
         saved = self._save(ready, applicants) if ready and not self.report.is_dry else Batch(ready)
         for former, reasons in (*prepared.failed, *saved.failed):

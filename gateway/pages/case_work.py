@@ -269,7 +269,10 @@ def _things_in(entry: dict[str, Any]) -> list[dict[str, str]]:
 
 def note_asked(file: dict[str, Any]) -> str | None:
     """Return the note that staff have written to the applicant with their latest request for missing things."""
-    return _last_asked(file).get("note")
+    asked = _last_asked(file)
+    note: str | None = asked.get("note")
+    # a request that was taken over has the same words in its list
+    return None if any(each.get("text") == note for each in _things_in(asked)) else note
 
 
 def _last_asked(file: dict[str, Any]) -> dict[str, Any]:

@@ -260,6 +260,7 @@ def test_the_phone_and_address_of_the_list_belong_to_the_case_and_to_no_account(
 def test_a_column_or_the_officer_says_what_is_missing_and_no_such_case_lapses(run, system, number, cases_database):
     system.add(number, state="correcting", missing="租房合同")
     system.add(f"{number}-2", state="correcting", missing="/")
+    system.add(f"{number}-3", state="correcting")
     listed = run(as_one_list(system))[1]
     named, unnamed = listed[number], listed[f"{number}-2"]
 
@@ -282,6 +283,11 @@ def test_a_column_or_the_officer_says_what_is_missing_and_no_such_case_lapses(ru
         again = outstanding.load_named_first(tx.session, cases.load_case(tx.session, unnamed))
     assert read(unnamed) == ("unreached", ["居住证明", "照片"])
     assert {"居住证明", "照片"} < {each.text for each in again}, "these may be requested again"
+    for row in system.tables[ACCEPT]:
+        row["missing"] = "户口簿"
+    run(system)
+    assert read(listed[f"{number}-3"]) == ("unreached", ["户口簿"]), "a corrected list adds it"
+    assert read(named) == ("unreached", ["租房合同"]), "what the applicant may have heard stays"
 
 
 def act_on(database, number, actor, action, *, form=None, **details):

@@ -120,3 +120,10 @@ def test_a_mail_server_that_is_back_at_two_wakes_nobody(city: City, wang: str) -
     assert city.told() == []
     city.let_morning_come()
     assert len(city.told()) == 1
+
+
+def test_a_request_without_an_address_fails_at_once_and_one_with_an_address_waits(city, wang):
+    for person in ("nobody", wang):
+        city.tell(person, "reminder.answer-due")
+    city.send(city.process(city.night))
+    assert sorted(row.last_error for row in city.rows().values()) == ["night", "no-address"]

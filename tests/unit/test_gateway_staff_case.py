@@ -268,3 +268,11 @@ def test_the_officer_first_says_what_a_case_of_another_system_lacks() -> None:
     assert 'value="informed"' not in page
     assert door.post("/cases/OH-1/missing", data={"call_note": "a lease"}).status_code == 303
     assert rpc.of("cases.name_missing") == [("OH-1", "a lease")]
+
+
+def test_what_a_former_system_has_asked_for_is_shown_once() -> None:
+    details = {"missing": [{"text": "page two of the lease"}]}
+    asked = HISTORY[0] | {"event": "case.correction-requested", "note": "page two of the lease", "details": details}
+    waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
+    page = staff(file={"case": waiting, "history": [asked]})[1].get(PAGE).text
+    assert page.partition('id="missing-title"')[2].partition("</section>")[0].count("page two of the lease") == 1

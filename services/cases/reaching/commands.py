@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -100,9 +100,22 @@ def name_missing(tx: Transaction, number: str, missing: str) -> None:
     case, actor = _lock(tx, number, NAME_MISSING)
     if not reach.is_held(case) or case.reach != reach.UNNAMED:
         raise ActionNotAllowed(NAME_MISSING, case.status)
-    things = _things_in(missing)
+    _complete_request(tx, case, _things_in(missing), actor)
+
+
+def name_missing_from_list(tx: Transaction, missing: Mapping[str, str]) -> None:
+    """Complete requests as `name_missing` does, with the texts of a corrected list, by case number. Requests that say
+    what is missing stay as they are."""
+    listed = store.load_cases(tx.session, missing)
+    for number in sorted(number for number, case in listed.items() if case.reach == reach.UNNAMED):
+        case, _ = timing.lock_to_act(tx, number, None)
+        if reach.is_held(case) and case.reach == reach.UNNAMED:
+            _complete_request(tx, case, [missing[number][:MAX_TEXT]], tx.actor)
+
+
+def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor: Actor) -> None:
     # the answers that the certificate needs were named when the case was taken over
-    named = requests.named_first(store.load_history(tx.session, number))
+    named = requests.named_first(store.load_history(tx.session, case.number))
     listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
     days = reach.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
     asked = replace(case, **days, reach=reach.UNREACHED, asked_at=tx.now, updated_at=tx.now, sequence=case.sequence + 1)

@@ -1,4 +1,5 @@
-"""Keeps the phone number and the postal address of the list with each case (`services.cases.addresses`)."""
+"""Keeps what the list has for reaching an applicant: the phone number and the postal address
+(`services.cases.addresses`), and what they have to hand in."""
 
 from __future__ import annotations
 
@@ -8,7 +9,9 @@ from contracts.telephones import telephone
 from services.cases import addresses
 from services.cases.addresses import MAX_PHONE, Addresses
 from services.cases.catalogue.cells import folded, plain_code
+from services.cases.reaching.commands import name_missing_from_list
 from services.cases.taking_over.former import FormerCase
+from services.cases.taking_over.taken import missing_in
 from services.cases.transaction import Transaction
 
 
@@ -16,6 +19,14 @@ def keep(tx: Transaction, cases: Sequence[FormerCase], numbers: Iterable[tuple[s
     """Save the addresses of those `cases` that are in `numbers`: pairs of the former and the new number."""
     by_number = {former.number: former for former in cases}
     addresses.save(tx, {number: _addresses_of(by_number[former]) for former, number in numbers})
+
+
+def complete(tx: Transaction, cases: Sequence[FormerCase], numbers: Sequence[tuple[str, str]]) -> None:
+    """Add to cases of an earlier run what a corrected list has: their addresses, and what is missing if nobody has said
+    so yet."""
+    keep(tx, cases, numbers)
+    missing = {former.number: missing_in(former) for former in cases}
+    name_missing_from_list(tx, {number: text for former, number in numbers if (text := missing[former])})
 
 
 def _addresses_of(former: FormerCase) -> Addresses:

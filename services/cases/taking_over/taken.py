@@ -185,11 +185,14 @@ def _overdue(day: date, limit: str) -> Entry:
     return Entry(end_of(day), CaseOverdue.type, SYSTEM_SUBJECT, {"due_on": day.isoformat(), "limit": limit})
 
 
-def _with_missing(pause: Pause, former: FormerCase) -> Pause:
-    """Return the pause with what the list of cases says is missing."""
+def missing_in(former: FormerCase) -> str | None:
+    """Return what the list of cases says is missing. A placeholder says nothing."""
     missing = typed.text(str(former.row.values.get("missing", "")))
-    is_named = pause.kind == values.CORRECTING and missing.casefold() not in _PLACEHOLDERS
-    return pause._replace(reason=missing) if is_named and any(map(str.isalnum, missing)) else pause
+    return missing if missing.casefold() not in _PLACEHOLDERS and any(map(str.isalnum, missing)) else None
+
+
+def _with_missing(pause: Pause, former: FormerCase) -> Pause:
+    return pause._replace(reason=missing_in(former) or pause.reason) if pause.kind == values.CORRECTING else pause
 
 
 def _waiting(case: Case, pause: Pause, calendar: Calendar, rules: Rules, now: datetime) -> Case:

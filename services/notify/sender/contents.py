@@ -143,7 +143,9 @@ class News:
     async def find(self, claim: Claim) -> Message:
         if claim.is_over:
             raise NotWanted
-        require_awake(claim, self._night)
+        # a request does not wait for the morning without an address, so that an officer is asked to call at once
+        if claim.event not in ASKING:
+            require_awake(claim, self._night)
         # asked for before the rest, because each of them waits for another service
         asked = self._contacts.ask(claim.recipient)
         pieces = await self._pieces(claim)
@@ -156,6 +158,7 @@ class News:
             pieces = [replace(piece, topic=replace(piece.topic, is_without_sign_in=True))]
         if contact is None or not address:
             raise NobodyThere("nobody") if channel.is_extra else NoAddress
+        require_awake(claim, self._night)
         pieces = [piece for piece in pieces if is_still_for(piece.topic, contact)]
         if not pieces:
             raise NotWanted
