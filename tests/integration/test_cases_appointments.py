@@ -239,9 +239,10 @@ def test_a_day_off_and_a_second_appointment_get_a_question_first(office):
     office.act("accept", CLERK)
     sunday = VISIT | {"on": "2026-03-08"}
     assert warnings(sunday) == ["day-off"]
-    assert warnings(VISIT) == ["same-time"]
+    for time in ("12:31", "14:30", "14:45", "16:29"):
+        assert warnings(VISIT | {"time": time}) == ["same-time"]
     assert warnings({"on": VISIT["on"], "place": "Hall 2"}) == ["same-day"]
     assert office.case()["case"]["status"] == "accepted"
-    assert warnings(VISIT | {"time": "09:00"}) == []
+    assert warnings(VISIT | {"time": "12:30"}) == []
     office.arrange(sunday)
     assert warnings(sunday, "Bring the plan.") == []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import time
 from typing import Final
 
 from sqlalchemy import text
@@ -14,8 +15,12 @@ from services.cases.work.situation import Appointment
 
 DAY_OFF: Final = "day-off"
 SAME_TIME: Final = "same-time"
+"""The applicant has another appointment less than `_MINUTES_APART` before or after this one."""
 SAME_DAY: Final = "same-day"
 """The applicant has another appointment on that day, and one of the two has no time."""
+
+_MINUTES_APART: Final = 120
+"""Appointments have no end. This is the time allowed for one of them and the way to the next."""
 
 _ON_THE_DAY: Final = text(
     "SELECT number FROM cases WHERE applicant = :applicant AND appointment_on = :day AND number <> :number"
@@ -34,8 +39,13 @@ def find(tx: Transaction, case: Case, appointment: Appointment, previous: Mappin
     values = {"applicant": case.applicant, "day": appointment.on, "number": case.number}
     others = list_appointments(tx.session, tx.session.execute(_ON_THE_DAY, values).scalars().all())
     times = {each.get("time") for each in others.values()}
-    if appointment.time and appointment.time in times:
+    if appointment.time and any(each and _overlap(each, appointment.time) for each in times):
         found.append(SAME_TIME)
     elif times and (appointment.time is None or None in times):
         found.append(SAME_DAY)
     return found
+
+
+def _overlap(one: str, other: str) -> bool:
+    first, second = (time.fromisoformat(each) for each in (one, other))
+    return abs((first.hour - second.hour) * 60 + first.minute - second.minute) < _MINUTES_APART
