@@ -13,6 +13,7 @@ from sqlalchemy import text
 from cli import wrong_results
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput
+from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases import queries as case_queries
 from services.cases.application import Application
@@ -508,3 +509,14 @@ def test_a_valid_certificate_on_an_untrue_declaration_is_listed_until_it_is_revo
     supervisor = replace(OFFICER, roles=("officer", "supervisor"))
     office.do(supervisor, downloads.revoke_result, number, "false-statement", "because")
     assert upgrade.findings(number) == []
+
+
+@pytest.mark.parametrize(
+    ("prefix", "card"), [("110101", "居民身份证"), ("820000", "港澳居民居住证"), ("830000", "台湾居民居住证")]
+)
+def test_a_result_names_one_identity_document(office, prefix, card):
+    number = office.accepted(id_document="id_number", id_number=with_check_digit(f"{prefix}19800101001"))
+    office.act(number, "refuse")
+    printed = office.do(office.citizen, downloads.download_result, KEYS, number, "zh-Hans", None)
+    [row] = [each for each in printed["fields"] if each["name"] == "id_document"]
+    assert row["labels"][row["value"]]["zh-Hans"] == card

@@ -12,7 +12,7 @@ from services.cases.catalogue.result_fields import PUBLIC, granted_in, known_in,
 from services.cases.cross_region.contacts import contacts_of_case
 from services.cases.cross_region.issuers import Issuer
 from services.cases.cross_region.places import Places
-from services.cases.results import amounts, domain
+from services.cases.results import amounts, domain, identity_cards
 from services.cases.results.domain import Content, Result
 from services.cases.views import time_view
 from services.cases.work.case import Case
@@ -84,7 +84,7 @@ def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> 
             "title": label_of(item.description, name),
             "value": amounts.normalized(known[name], value),
             "format": known[name].get("format"),
-            "labels": known[name].get("x-labels", {}),
+            "labels": identity_cards.labels_of(name, known, content.fields),
         }
         for name, value in content.fields.items()
         if name in known and (known[name].get(PUBLIC) or not is_public)
