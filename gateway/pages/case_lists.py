@@ -65,8 +65,10 @@ async def list_cases(page: ThisPage, asked: PageAsked, cursor: Cursor = None) ->
     filter, get a single list."""
     if page.place is KIOSK_PLACE or (not asked and cursor is None and not is_staff(page)):
         return await _show_by_state(page)
+    # this list makes an officer a possible assignee, so colleagues need the name
+    named = {"name": page.signed_in.name} if is_staff(page) else {}
     try:
-        found, faults, status = await page.call(cases.list_cases, cursor, A_PAGE, dict(asked)), {}, 200
+        found, faults, status = await page.call(cases.list_cases, cursor, A_PAGE, dict(asked), **named), {}, 200
     except InvalidInput as error:
         faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in error.faults}
         found, status = EMPTY, 422

@@ -328,7 +328,7 @@ def _declared(file: dict[str, Any]) -> list[str]:
 
 def _answers(name: str, given: list[Any], item: dict[str, Any], say: Catalogue) -> list[tuple[str, str]]:
     if name == "assign":
-        return [(each["subject"], each["name"]) for each in given]
+        return [(each["subject"], _colleague(each, say)) for each in given]
     if name == "transfer":
         return [(f"{each['department']} {each['region']}", _office(each, say)) for each in given]
     if name == "finish_step":
@@ -336,6 +336,11 @@ def _answers(name: str, given: list[Any], item: dict[str, Any], say: Catalogue) 
         return [(code, steps.get(code, code)) for code in given]
     family = {"suspend": "suspension", "deliver": "delivered-by", "delegate": "department"}.get(name)
     return [(code, say.word(family, code)) for code in given] if family else []
+
+
+def _colleague(officer: dict[str, str], say: Catalogue) -> str:
+    is_unnamed = officer["name"] == officer["subject"]
+    return say("work.unnamed", account=officer["subject"][:8]) if is_unnamed else officer["name"]
 
 
 def _office(office: dict[str, Any], say: Catalogue) -> str:

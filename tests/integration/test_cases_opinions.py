@@ -13,11 +13,12 @@ from services.cases import commands, store
 from services.cases.documents import queries as documents
 from services.cases.handling import notes
 from services.cases.lists import next_case, worklist
+from services.cases.lists import queries as lists
 from services.cases.opinions import commands as opinions
 from services.cases.opinions import queries as opinion_queries
 from tests.integration.test_cases_second_officer import CLERK, NOW, Office
 
-UNTIL = "2026-03-09"
+UNTIL = "2026-03-03"
 OTHERS = "market-regulation"
 
 
@@ -299,6 +300,16 @@ def test_the_day_that_is_offered_is_not_after_that_of_the_case(office):
     office.do(office.approver, opinions.ask, office.number, OTHERS, "Why?", offered(1), at=NOW + timedelta(days=1))
 
 
+def test_an_opinion_is_not_due_after_its_case_unless_that_is_overdue(office):
+    with pytest.raises(InvalidInput) as refused:
+        office.ask(until="2026-03-04")
+    assert refused.value.faults == [{"pointer": "/until", "rule": "withinLimit", "value": UNTIL}]
+    assert office.do(office.approver, opinion_queries.get_asking, office.number, at=NOW)["latest"] == UNTIL
+    # a Saturday
+    office.do(office.approver, opinions.ask, office.number, OTHERS, "Why?", "2026-03-07", at=NOW + timedelta(days=2))
+    assert [each["until"] for each in office.seen_by(office.approver)] == ["2026-03-09"]
+
+
 def test_next_case_skips_a_case_that_waits_for_an_opinion(office):
     def reaches(officer):
         seen = [""]
@@ -310,3 +321,10 @@ def test_next_case_skips_a_case_that_waits_for_an_opinion(office):
     assert (reaches(office.approver), reaches(office.colleague)) == (False, True)
     office.give(opinion, office.colleague)
     assert reaches(office.approver)
+
+
+def test_an_officer_who_has_only_opened_the_list_of_cases_is_offered_by_name(office):
+    new = office.officer()
+    office.do(new, lists.list_cases, None, 1, {}, "Zhao Min", at=NOW)
+    offered = office.do(office.approver, opinion_queries.get_asking, office.number, at=NOW)["colleagues"]
+    assert {"subject": new.subject, "name": "Zhao Min"} in offered

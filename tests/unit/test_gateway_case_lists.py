@@ -133,7 +133,7 @@ def test_the_list_of_a_finding_says_what_went_wrong_and_keeps_it_when_it_is_narr
     answers = {"cases.list_cases": {"items": [CASE], "next": None}, "cases.get_end_of_case_rows": {"next": None}}
     rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
     page = door.get(f"/cases?found={found}", headers={"Accept-Language": "en"}).text
-    assert rpc.of("cases.list_cases") == [(None, 20, {"found": found})]
+    assert rpc.of("cases.list_cases") == [(None, 20, {"found": found}, {"name": "张三"})]
     assert "November 2026 · a step took too long" in page
     assert f'<input type="hidden" name="found" value="{found}">' in page
     assert (
@@ -232,3 +232,9 @@ def test_a_workbook_of_many_pages_asks_for_each_name_once() -> None:
     rpc, rows = workbook_of([WHOLE] * 3, [of_former_release, WHOLE | {"region": "511603"}])
     assert [row["Decided on"] is None for row in rows] == [False, False, False, True, False]
     assert rpc.of("cases.get_names") == [(["civil-affairs", "unknown"], ["511602"]), ([], ["511603"])]
+
+
+def test_the_page_of_cases_tells_the_name_of_an_officer() -> None:
+    rpc, door = signed_in({"cases.list_cases": EMPTY}, roles=["officer"], department="civil-affairs")
+    door.get("/cases")
+    assert rpc.of("cases.list_cases") == [(None, 20, {}, {"name": "张三"})]

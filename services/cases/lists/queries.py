@@ -38,11 +38,15 @@ _NUMBER_BEGINS: Final = re.compile(r"\d{4,18}")
 
 
 def list_cases(
-    tx: Transaction, cursor: str | None, limit: int | None, asked: Mapping[str, Any] | None = None
+    tx: Transaction,
+    cursor: str | None,
+    limit: int | None,
+    asked: Mapping[str, Any] | None = None,
+    name: str | None = None,
 ) -> dict[str, Any]:
     """List cases: citizens get their own, officers and programs their department's, clerks all.
 
-    `asked` has the filters by their names in the API's query.
+    `asked` has the filters by their names in the API's query. `name` is an officer's own, which colleagues read.
     """
     size = require_limit(limit)
     what = wanted.read(asked)
@@ -53,6 +57,8 @@ def list_cases(
         what = replace(what, handler=tx.actor.department)
     after = decode(cursor, is_date_and_number if what.sort == LIMIT else is_case_number)
     staff.remember(tx)
+    if people.is_staff(tx.actor):
+        staff.save_name(tx, name)
     scope = scope_of(tx.actor, what)
     found = find(tx, scope, what, with_notes=people.is_staff(tx.actor))
     rows = store.list_cases(tx.session, scope, what, found, after, size + 1)

@@ -98,17 +98,28 @@ def _said(text: object, pointer: str) -> str:
     return said
 
 
+def latest_day(tx: Transaction, case: Case) -> date | None:
+    """Return the latest day on which an opinion can be due: the case's own last day. Return None if that day is over or
+    the clock is stopped, because the officer must still be able to ask."""
+    last = answer_day(case, tx.calendars.of(case.region), tx.now)
+    return last if last is not None and last >= day_of(tx.now) else None
+
+
 def _last_day(tx: Transaction, case: Case, until: object) -> date:
-    """Return the last day for an answer. If the given day is a day off, it is the next working day."""
+    """Return the last day for an answer. If the given day is a day off, it is the next working day, but never a day
+    after `latest_day`."""
     if not forms.is_day(until):
         raise InvalidInput([forms.fault("/until", "format" if until else "required", "date" if until else True)])
     day, today, calendar = date.fromisoformat(str(until)), day_of(tx.now), tx.calendars.of(case.region)
+    latest = latest_day(tx, case)
     # an opinion can only be due today if the case is
-    if day < today or (day == today and today not in (case.due_on, answer_day(case, calendar, tx.now))):
+    if day < today or (day == today and today != latest):
         raise InvalidInput([forms.fault("/until", "future", True)])
+    if latest is not None and day > latest:
+        raise InvalidInput([forms.fault("/until", "withinLimit", latest.isoformat())])
     if day > today + timedelta(days=FURTHEST_DAYS):
         raise InvalidInput([forms.fault("/until", "withinDays", FURTHEST_DAYS)])
-    return add_days(calendar, day, 0)
+    return min(add_days(calendar, day, 0), latest or date.max)
 
 
 def give(tx: Transaction, number: str, opinion: str, answer: object, name: str | None = None) -> None:

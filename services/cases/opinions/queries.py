@@ -15,7 +15,7 @@ from services.cases import draft_access, forms, store
 from services.cases.case_number import is_case_number
 from services.cases.handling.advisers import list_advisers
 from services.cases.opinions import store as opinions
-from services.cases.opinions.commands import ASK, is_for, may_ask, may_end
+from services.cases.opinions.commands import ASK, is_for, latest_day, may_ask, may_end
 from services.cases.opinions.domain import USUAL_DAYS, Opinion
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, time_view
@@ -25,20 +25,21 @@ from services.cases.work.clock import answer_day
 
 
 def get_asking(tx: Transaction, number: str) -> dict[str, Any]:
-    """Return the data for the page on which an officer asks for an opinion: whom they can ask, and the usual last day
-    (`until`). Raise the same errors as `commands.ask`."""
+    """Return the data for the page on which an officer asks for an opinion: whom they can ask, the usual last day
+    (`until`), and the `latest` one if there is any. Raise the same errors as `commands.ask`."""
     case = store.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:
         raise NotFound("case", str(number)[:64])
     people.require_visible(tx.actor, case)
     if not may_ask(tx.actor, case):
         raise NotPermitted(ASK) if case.status in states.OPEN else ActionNotAllowed(ASK, case.status)
-    known, calendar = list_advisers(tx, case), tx.calendars.of(case.region)
+    known, latest = list_advisers(tx, case), latest_day(tx, case)
     return {
         "case": case_view(case, tx.catalogue),
         "colleagues": known.colleagues,
         "departments": known.departments,
-        "until": _usual_day(case, calendar, tx.now).isoformat(),
+        "until": _usual_day(case, tx.calendars.of(case.region), tx.now).isoformat(),
+        "latest": latest.isoformat() if latest else None,
     }
 
 
