@@ -269,6 +269,7 @@ def _standing(fields: dict[str, Any], names: Mapping[str, str]) -> Standing:
         has_postal_address=bool(fields.get("has_postal_address")),
         appointment=_appointment(fields.get("appointment")),
         step=fields.get("step"),
+        later_step=fields.get("later_step") or {},
         helpers={event: name for event, name in helpers.items() if name},
     )
 

@@ -68,6 +68,7 @@ class Standing:
     - `named`: a part of the name of whom the case is about. Parents apply for each of their children.
     - `appointment`: the one for which the case is suspended.
     - `step`: the name of the step that the applicant has to confirm. Empty if there is none, and None if it is unknown.
+    - `later_step`: the name of a step of the applicant that is still to come.
     - `phone`, `has_postal_address`: the addresses that belong to the case, for an account that has none.
     """
 
@@ -90,6 +91,7 @@ class Standing:
     named: str = ""
     appointment: Appointment | None = None
     step: ItemNames | None = None
+    later_step: ItemNames = field(default_factory=dict)
     helpers: Mapping[str, str] = field(default_factory=dict)
     phone: str = ""
     has_postal_address: bool = False
@@ -285,6 +287,7 @@ def _facts(standing: Standing, locale: str) -> dict[str, Any]:
         "place": _one_line(appointment.place) if appointment else "",
         "who": _one_line(appointment.who) if appointment else "",
         "step": _one_line(in_language(standing.step or {}, locale)),
+        "later_step": _one_line(in_language(standing.later_step, locale)),
         "due": _spelled(standing.due_on, locale),
         # until a case is accepted, its time limit is the one for the first check of the application
         "checked_by": _spelled(standing.due_on if standing.status == "submitted" else None, locale),

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.schedule import Due
-from contracts.actors import SYSTEM, Actor
-from contracts.errors import ActionNotAllowed, CaseChanged
+from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
+from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases import commands
 from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
@@ -112,3 +112,33 @@ def test_the_lists_say_whose_turn_it_is(office):
     office.do(office.citizen, commands.act_on_case, running, "finish_step")
     assert office.work().index(running) < office.work().index(office.number)
     assert {office.number, running} & set(office.work("waiting")) == {office.number}
+
+
+def confirmations(office):
+    return [each for each in office.case()["history"] if each["event"] == "case.step-finished"]
+
+
+def test_an_agent_confirms_the_step_if_the_mandate_covers_the_case(office):
+    agent = replace(office.citizen, act="bob", mandate=Mandate(item=PERMIT))
+    with pytest.raises(NotFound):
+        office.act("finish_step", replace(agent, mandate=Mandate(item="sole-trader")))
+    office.act("finish_step", agent)
+    with pytest.raises(NotPermitted):
+        office.act("finish_step", agent)
+    assert [each["actor"] for each in confirmations(office)] == ["agent"]
+    assert office.case()["case"]["due"]["state"] == "running"
+
+
+def test_only_the_partner_that_has_filed_the_case_confirms_the_step(office):
+    bank, other = (Actor(each, each, scopes=(FILE_SCOPE,), organisation=each) for each in ("bank", "other"))
+    application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
+    filing = replace(commands.prepare_filing(CATALOGUE, office.citizen, application), partner="bank", partner_name=NAME)
+    office.number = office.do(bank, commands.submit_case, filing)["number"]
+    office.act("accept")
+    with pytest.raises(NotFound):
+        office.act("finish_step", other)
+    office.act("finish_step", bank)
+    with pytest.raises(NotPermitted):
+        office.act("finish_step", bank)
+    assert [each["actor"] for each in confirmations(office)] == ["partner"]
+    assert (office.case()["case"]["step"], office.case()["case"]["due"]["state"]) == ("decide", "running")

@@ -104,3 +104,16 @@ def test_a_case_that_an_earlier_release_accepted_is_not_sent_back(step: str | No
     running = replace(begun(PAID), status="accepted", step=step)
     assert "finish_step" not in acting.allowed_actions(APPLICANT, running, PAID)
     assert act(running, OFFICER, "approve").decision == "approved"
+
+
+@pytest.mark.parametrize(
+    ("graph", "later"),
+    [
+        ("apply>accept accept>visit visit>pay pay>decide decide>issue,refuse", "pay"),
+        ("apply>accept accept>visit visit>pay,decide pay>decide decide>issue,refuse", None),
+        ("apply>accept accept>visit visit>decide decide>visit,issue", None),
+    ],
+)
+def test_only_a_step_that_will_come_is_announced(graph: str, later: str | None) -> None:
+    way = procedure(graph)
+    assert way.awaited_later("visit", "accepted") == way.steps.get(later or "")

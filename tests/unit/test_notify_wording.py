@@ -60,6 +60,18 @@ def test_who_is_no_longer_asked_is_not_led_to_a_case_that_is_hidden(event: str) 
     assert topic(event).link(BASE_URL) == f"{BASE_URL}/work?shown=opinions"
 
 
+@pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.parametrize(
+    ("event", "fact"),
+    [("accepted", "later_step"), *((each, "step") for each in ("accepted", "corrected", "supplied", "reopened"))],
+)
+def test_an_applicant_with_a_step_is_not_told_that_there_is_nothing_to_do(event: str, fact: str, locale: str) -> None:
+    standing = replace(Standing("accepted", due_on=date(2026, 12, 30)), **{fact: {locale: "Pay the fee"}})
+    body = render(replace(topic(f"case.{event}"), standing=standing), locale, NAMES, BASE_URL).body
+    assert "Pay the fee" in body
+    assert not re.search("do anything|不用再?做", body)
+
+
 def test_every_event_has_a_topic_that_people_can_choose() -> None:
     assert set(TOPIC_OF_EVENT) == set(events())
     assert {event for event in events() if topic(event).is_for_staff} == set(topics.TO_STAFF)

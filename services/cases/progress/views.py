@@ -91,9 +91,10 @@ def standing_view(
 
     `requests` are the entries of the history in which staff asked for something. `valid_until` is the last day of the
     case's certificate, and `answer_on` the day by which the applicant can expect an answer. `appointment` has the words
-    that the office wrote for the applicant. `step` names the step that they have to confirm. Messages to staff are only
-    sent while `assignee` or `handled_by` still has the case.
+    that the office wrote for the applicant. `step` names the step that they have to confirm now, and `later_step` one
+    that is still to come. Messages to staff are only sent while `assignee` or `handled_by` still has the case.
     """
+    later = item.procedure.awaited_later(case.step, case.status)
     return {
         "status": case.status,
         "decision": case.decision,
@@ -108,6 +109,7 @@ def standing_view(
         "handled_by": case.handled_by,
         "appointment": appointment,
         "step": item.awaited_name(case.step, case.status),
+        "later_step": item.step_name(later.code) if later else {},
     }
 
 

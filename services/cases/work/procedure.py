@@ -153,6 +153,17 @@ class Procedure:
         step = self.step(code, status)
         return step if status in _CONFIRMABLE and self.waits(step) else None
 
+    def awaited_later(self, code: str | None, status: str) -> Step | None:
+        """Return the applicant's next step on the usual way of an accepted case, or None."""
+        if status not in (ACCEPTED, PROVISIONALLY_ACCEPTED, SUSPENDED):
+            return None
+        step: Step | None = self.step(code, status)
+        for _ in self.steps:
+            step = self.usual_after(step) if step else None
+            if step is None or self.waits(step):
+                return step
+        return None
+
     def onward(self, step: Step) -> list[Step]:
         """Return the steps in which a case can be after this one.
 

@@ -71,7 +71,15 @@ events:
     body: |
       Your application for "{{ item }}" ({{ number }}) is complete, and we have begun work on it.
 
+      {% if step %}
+      The next step is yours: {{ step }}. Open your application to see what to do.
+      {% elif later_step %}
       {% if due %}
+      We have promised you a decision by {{ due }}.
+
+      {% endif %}
+      A later step is yours: {{ later_step }}. We will tell you when. The time limit is paused while we wait for you.
+      {% elif due %}
       We have promised you a decision by {{ due }}. You do not need to do anything until then.
       {% else %}
       We will tell you if you need to do anything, and as soon as there is a decision.
@@ -102,7 +110,11 @@ events:
     body: |
       We have received your corrections for "{{ item }}" ({{ number }}), and continue with your application.
 
+      {% if step %}
+      The next step is yours: {{ step }}. Open your application to see what to do.
+      {% else %}
       You do not need to do anything now. We will tell you when there is news.
+      {% endif %}
 
   case.approved:
     subject: "Your application has been approved: {{ item }}"
@@ -335,7 +347,11 @@ events:
     body: |
       We have received the missing documents for "{{ item }}" ({{ number }}), and continue with your application.
 
+      {% if step %}
+      The next step is yours: {{ step }}. Open your application to see what to do.
+      {% else %}
       You do not need to do anything now. We will tell you when there is news.
+      {% endif %}
 
   case.not-accepted:
     subject: "We cannot process your application: {{ item }}"
@@ -406,21 +422,25 @@ events:
     body: |
       We are working on your application for "{{ item }}" ({{ number }}) again. The time limit continues with the time that was left.
 
+      {% if step %}
+      The next step is yours: {{ step }}. Open your application to see what to do.
+      {% else %}
       You do not need to do anything now. We will tell you as soon as there is a decision.
+      {% endif %}
 
   case.delegated:
     subject: "Your application went to another department: {{ item }}"
     body: |
       Another department now works on your application for "{{ item }}" ({{ number }}). The time limit stays the same.
 
-      Open your application to see which department it is. You do not need to do anything.
+      Open your application to see which department it is.{% if not step %} You do not need to do anything.{% endif %}
 
   case.passed-on:
     subject: "Your documents are on their way: {{ item }}"
     body: |
       The documents or the result of "{{ item }}" ({{ number }}) are on their way between the hall where you applied and the department that decides.
 
-      Open your application to see what was sent, and from where to where. You do not need to do anything now.
+      Open your application to see what was sent, and from where to where.{% if not step %} You do not need to do anything now.{% endif %}
 
   case.papers-returned:
     subject: "Your documents are back at the hall: {{ item }}"
@@ -502,7 +522,11 @@ events:
     body: |
       After a review, the department has withdrawn its decision on "{{ item }}" ({{ number }}). We are working on your application again.
 
+      {% if step %}
+      The next step is yours: {{ step }}. Open your application to see what to do.
+      {% else %}
       You do not need to do anything now. We will tell you as soon as there is a new decision.
+      {% endif %}
 
   case.reopened-revoked:
     subject: "Your certificate or decision is no longer valid after a review: {{ item }}"

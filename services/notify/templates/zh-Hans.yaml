@@ -69,7 +69,15 @@ events:
     body: |
       您“{{ item }}”的申请（申请编号 {{ number }}）材料齐全，已经开始办理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎么做，请见申请页面。
+      {% elif later_step %}
       {% if due %}
+      我们承诺在{{ due }}前给您结果。
+
+      {% endif %}
+      之后还有一步需要您完成：{{ later_step }}。到时我们会通知您，等您的时间不计入办理期限。
+      {% elif due %}
       我们承诺在{{ due }}前给您结果，在此之前您不用再做什么。
       {% else %}
       需要您配合或者有了结果，我们都会马上告诉您。
@@ -100,7 +108,11 @@ events:
     body: |
       您为“{{ item }}”（申请编号 {{ number }}）补充的内容我们收到了，会继续办理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎么做，请见申请页面。
+      {% else %}
       您现在不用再做什么，有新的进展我们会告诉您。
+      {% endif %}
 
   case.approved:
     subject: "您的申请批准了：{{ item }}"
@@ -330,7 +342,11 @@ events:
     body: |
       您申请的“{{ item }}”（申请编号 {{ number }}）所缺材料我们收到了，会继续办理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎么做，请见申请页面。
+      {% else %}
       您现在不用再做什么。有新进展我们会通知您。
+      {% endif %}
 
   case.not-accepted:
     subject: "您的申请不能办理：{{ item }}"
@@ -401,7 +417,11 @@ events:
     body: |
       您申请的“{{ item }}”（申请编号 {{ number }}）已恢复办理，期限从剩余时间继续计算。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎么做，请见申请页面。
+      {% else %}
       您现在不用做什么。有结果我们会通知您。
+      {% endif %}
 
   case.delegated:
     subject: "您的申请已转给其他部门：{{ item }}"
@@ -415,7 +435,7 @@ events:
     body: |
       您的“{{ item }}”（申请编号 {{ number }}）的材料或者办理结果正在大厅与办理部门之间转送。
 
-      申请页面写明送的是什么、从哪里送到哪里。您现在不需要做什么。
+      申请页面写明送的是什么、从哪里送到哪里。{% if not step %}您现在不需要做什么。{% endif %}
 
   case.papers-returned:
     subject: "您的材料已退回大厅：{{ item }}"
@@ -497,7 +517,11 @@ events:
     body: |
       经复查，您申请的“{{ item }}”（申请编号 {{ number }}）原决定已撤回，我们正在重新办理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎么做，请见申请页面。
+      {% else %}
       您现在不用做什么。有新的决定我们会通知您。
+      {% endif %}
 
   case.reopened-revoked:
     subject: "经复查，您的证照或决定书已失效：{{ item }}"

@@ -69,7 +69,15 @@ events:
     body: |
       您「{{ item }}」的申請（申請編號 {{ number }}）材料齊全，已經開始辦理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎樣做，請見申請頁面。
+      {% elif later_step %}
       {% if due %}
+      我們承諾在{{ due }}前給您結果。
+
+      {% endif %}
+      之後還有一步需要您完成：{{ later_step }}。到時我們會通知您，等您的時間不計入辦理期限。
+      {% elif due %}
       我們承諾在{{ due }}前給您結果，在此之前您不用再做甚麼。
       {% else %}
       需要您配合或者有了結果，我們都會馬上告訴您。
@@ -100,7 +108,11 @@ events:
     body: |
       您為「{{ item }}」（申請編號 {{ number }}）補充的內容我們收到了，會繼續辦理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎樣做，請見申請頁面。
+      {% else %}
       您現在不用再做甚麼，有新的進展我們會告訴您。
+      {% endif %}
 
   case.approved:
     subject: "您的申請批准了：{{ item }}"
@@ -330,7 +342,11 @@ events:
     body: |
       您申請的「{{ item }}」（申請編號 {{ number }}）所缺材料我們收到了，會繼續辦理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎樣做，請見申請頁面。
+      {% else %}
       現在您不用再做甚麼。有新進展我們會通知您。
+      {% endif %}
 
   case.not-accepted:
     subject: "您的申請不能辦理：{{ item }}"
@@ -401,7 +417,11 @@ events:
     body: |
       您申請的「{{ item }}」（申請編號 {{ number }}）已恢復辦理，期限從剩餘時間繼續計算。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎樣做，請見申請頁面。
+      {% else %}
       現在您不用做甚麼。有結果我們會通知您。
+      {% endif %}
 
   case.delegated:
     subject: "您的申請已轉給其他部門：{{ item }}"
@@ -415,7 +435,7 @@ events:
     body: |
       您的「{{ item }}」（申請編號 {{ number }}）的材料或者辦理結果正在大廳與辦理部門之間轉送。
 
-      申請頁面寫明送的是甚麼、從哪裏送到哪裏。您現在不需要做甚麼。
+      申請頁面寫明送的是甚麼、從哪裏送到哪裏。{% if not step %}您現在不需要做甚麼。{% endif %}
 
   case.papers-returned:
     subject: "您的材料已退回大廳：{{ item }}"
@@ -497,7 +517,11 @@ events:
     body: |
       經覆查，您申請的「{{ item }}」（申請編號 {{ number }}）原決定已撤回，我們正在重新辦理。
 
+      {% if step %}
+      下一步需要您完成：{{ step }}。怎樣做，請見申請頁面。
+      {% else %}
       現在您不用做甚麼。有新的決定我們會通知您。
+      {% endif %}
 
   case.reopened-revoked:
     subject: "經覆查，您的證照或決定書已失效：{{ item }}"

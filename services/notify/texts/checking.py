@@ -13,7 +13,7 @@ from typing import Any, Final
 from jinja2 import TemplateSyntaxError, meta, nodes
 
 from contracts.errors import Fault, InvalidInput
-from services.notify.choices.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS, STEP_DUE
+from services.notify.choices.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS
 from services.notify.locales import LOCALES
 from services.notify.wording import APPLY_NOW, ENVIRONMENT, RATE, Standing, Topic, render
 
@@ -22,6 +22,7 @@ MAX_BODY: Final = 5_000
 
 OF_A_CASE: Final = (
     *("number", "item", "link", "progress", "missing", "until", "by", "due", "checked_by", "delivery", "valid_until"),
+    *("step", "later_step"),
     *RATE,
 )
 OF_AN_APPOINTMENT: Final = ("time", "place", "who")
@@ -61,8 +62,6 @@ def fields_of(event: str) -> tuple[str, ...]:
     about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE
     if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:
         about = (*about, *OF_AN_APPOINTMENT)
-    if event == STEP_DUE:
-        about = (*about, "step")
     return (*about, "department") if ".escalated" in event else about
 
 
