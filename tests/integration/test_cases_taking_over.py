@@ -316,6 +316,7 @@ def test_a_number_that_belongs_to_another_case_is_a_fault(run, system, number):
     code, listed, said = run(other)
     assert (code, listed) == (1, {})
     assert "belongs to another case here" in said
+    assert f"applied for on {system.tables[ACCEPT][0]['apply_date'][:10]}" in said
 
 
 def test_equal_answers_are_found_in_cases_that_were_taken_over(run, system, number, cases_database):
@@ -339,11 +340,15 @@ def test_the_case_of_another_person_was_not_here_before(run, system, number, oth
 
 def test_a_case_that_was_stored_without_its_zeros_is_recognised(run, system):
     bare = str(10**11 + secrets.randbelow(10**11))
-    system.add(bare)
+    row = system.add(bare)
     here = run(system)[1][bare]
-    system.tables[ACCEPT][0]["project_no"] = f"00{bare}"
+    row |= {"project_no": f"00{bare}", "apply_date": row["apply_date"][:10]}
     assert run(system)[:2] == (0, {f"00{bare}": here})
-    system.tables[ACCEPT][0]["applyer_name"] = "张晓兰"
+    row["applyer_name"] = "张晓兰"
+    code, listed, report = run(system)
+    assert (code, listed) == (1, {})
+    assert f"belongs to another case here, {here}, of a person with another name" in report
+    row["apply_date"] = when(system.now - timedelta(days=9))
     assert run(system)[1][f"00{bare}"] != here
 
 

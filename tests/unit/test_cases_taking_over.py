@@ -523,6 +523,22 @@ def test_a_word_for_the_state_ends_no_case_that_goes_on(word, meant):
     assert state(word) == meant
 
 
+def test_a_word_that_only_contains_an_end_is_no_end():
+    unknown = (
+        *("即将办结", "拟办结", "预办结", "申请办结", "办结中", "办结审核中", "办结待审批", "办结审批", "初审办结"),
+        *("部分办结", "撤销办结", "即将终止", "作废审核", "发证中", "待领取任务", "承办人撤回", "撤回受理"),
+        *("领导退回承办人", "退回上一步", "退回窗口", "审批退回", "领导退回修改", "退回经办人补正"),
+    )
+    assert [each for each in unknown if state(each)] == []
+    ended = (
+        *("正常办结", "超期办结", "许可办结", "办结（审批通过）", "办结待领取", "已办结待评价", "退回", "已退回"),
+        *("退回申请人", "退回办结", "预审退件", "补正逾期终止", "撤回办结", "待发证"),
+    )
+    assert [each for each in ended if state(each) != "ended"] == []
+    assert {state(each) for each in ("退回申请人补正", "退回申请人修改", "退回修改", "补正退回")} == {"correcting"}
+    assert {state(each) for each in ("待办结", "等待办结")} == {"accepted"}
+
+
 def test_a_correction_that_was_followed_by_work_is_over(system):
     """Otherwise the case would end when the applicant does not answer a second time."""
     system.add("A1", days=9)
@@ -652,6 +668,33 @@ def test_totals_and_signatures_below_a_table_are_no_rows(line):
     result = found(listed({}, below=line) | results)
     assert (result.rows, len(result.running), result.faults, result.doubts) == (1, 1, [], [])
     assert {("list.csv", 3), ("results.csv", 2)} <= {each[:2] for each in result.remarks}
+
+
+def test_a_signature_or_a_total_may_fill_any_column():
+    for line in (
+        "填表人：,蒋丽,审核人：,王强,2026-12-24",
+        "填 表 人,蒋丽,审核人,王强,2026/12/24",
+        "制表人（签字）：,蒋丽,联系电话：,0826-2345678,2026-12-24",
+        "广安区民政局（盖章）,经办人：,蒋丽,王强,2026-12-24",
+        "合计,,,12000",
+    ):
+        result = found(listed({}, below=line))
+        assert (result.rows, result.faults, [each.line for each in result.remarks]) == (1, [], [3]), line
+
+
+def test_a_case_whose_first_cell_reads_like_a_label_is_a_row():
+    row = {"备注": "联系人：王强"} | LISTED
+    rows = [row | {"身份证号": ""}, row | {"办件编号": ""}]
+    result = found({"list.csv": as_csv(list(row), rows).encode()})
+    assert (result.failed, result.remarks) == (2, [])
+
+
+def test_two_exports_of_one_case_are_one_case_without_the_zeros_and_the_time():
+    first = {"办件编号": "000106", "申请时间": "2026-12-20 10:00:00"}
+    other = {"办件编号": "0106", "身份证号": "511602195007278013"}
+    result = found(listed(first, {"办件编号": "106", "申请时间": "2026/12/20"}, other))
+    assert ([each.number for each in result.running], result.left_out) == (["000106", "0106"], {"repeated": 1})
+    assert {"106", "0106"} & set(result.running[0].aliases) == {"106"}
 
 
 @pytest.mark.parametrize("since", [date(2024, 3, 15), datetime(2024, 3, 15, 9, 30), "2024-03-15 00:00:00"])  # noqa: DTZ001

@@ -6,7 +6,6 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
 from typing import Final, NamedTuple
 
 from chassis import outbox
@@ -37,6 +36,7 @@ _NUMBERS: Final = {
     False: f"project_no must have letters or digits, no line break, and {MAX_LENGTH} characters at most",
 }
 """The error messages for an invalid `project_no`. The key says whether it contains an ID number."""
+_SAME_OR_OTHER: Final = "If it is the same case, remove this row. Only if it is not, give it another number"
 
 
 class Pair(NamedTuple):
@@ -80,14 +80,16 @@ def _list_new(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts, 
     for former in cases:
         department, theirs = former.item.department, accounts[former.number]
         found = [stored[department, each] for each in (former.number, *former.aliases) if (department, each) in stored]
-        if same := next((each for each in found if _is_same(each, former, theirs)), None):
-            batch.known.append(Pair(former.number, same.number))
-        elif other := stored.get((department, former.number)):
-            whose = "" if other.applicant in theirs else ", of a person with another name or ID number"
-            reason = f"project_no {former.number} belongs to another case here, {other.number}{whose}"
-            batch.failed.append((former, [f"{reason}: give one of them another number"]))
-        else:
+        closest = min(found, key=lambda each: len(_list_differences(each, former, theirs)), default=None)
+        differences = _list_differences(closest, former, theirs) if closest else []
+        # a number that is only similar may be that of an unrelated case. With one difference, it is a corrected row
+        if closest is None or (len(differences) > 1 and (department, former.number) not in stored):
             new.append(former)
+        elif differences:
+            reason = f"project_no {former.number} belongs to another case here, {closest.number}"
+            batch.failed.append((former, [f"{reason}, {', '.join(differences)}. {_SAME_OR_OTHER}"]))
+        else:
+            batch.known.append(Pair(former.number, closest.number))
     return new
 
 
@@ -105,10 +107,15 @@ def _load_stored(tx: Transaction, cases: Sequence[FormerCase]) -> dict[tuple[str
     return {key: known[number] for key, number in numbers.items()}
 
 
-def _is_same(known: store.Known, former: FormerCase, accounts: Collection[str]) -> bool:
-    # whoever corrects a file in a spreadsheet loses the seconds of its times
-    is_same_time = _minute(known.submitted_at) == _minute(former.submitted_at)
-    return known.item == former.item.code and is_same_time and known.applicant in accounts
+def _list_differences(known: store.Known, former: FormerCase, accounts: Collection[str]) -> list[str]:
+    # only the day counts: a spreadsheet that saves a text file drops the seconds, or the time that a format hides
+    day = filing_day(known.submitted_at)
+    differs = {
+        "of a person with another name or ID number": known.applicant not in accounts,
+        f"for the service {known.item}": known.item != former.item.code,
+        f"applied for on {day}": day != filing_day(former.submitted_at),
+    }
+    return [text for text, is_different in differs.items() if is_different]
 
 
 def _faults_of_number(tx: Transaction, former: FormerCase) -> list[str]:
@@ -152,10 +159,6 @@ def _numbered(case: Case, number: str, applicant: str) -> Case:
     # nobody may work on their own case
     assignee = None if case.assignee == applicant else case.assignee
     return replace(case, number=number, applicant=applicant, assignee=assignee)
-
-
-def _minute(at: datetime) -> datetime:
-    return at.replace(second=0, microsecond=0)
 
 
 def _reference(taken: Taken) -> Reference:

@@ -7,8 +7,9 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Final, NamedTuple
 
-from services.cases.catalogue.cells import folded, word
-from services.cases.catalogue.footers import FOOTER, is_footer
+from contracts.identity_documents import recognized
+from services.cases.catalogue.cells import folded, plain_code, word
+from services.cases.catalogue.footers import FOOTER, is_footer, is_labelled
 from services.cases.catalogue.sheets import Row
 from services.cases.taking_over import values
 from services.cases.taking_over.columns import Columns
@@ -30,7 +31,7 @@ ROWS: Final = 20
 _NOWHERE: Final = -1
 _IN_ANY_TABLE: Final = (ASSIGNEE, REMARK, "missing")
 _FULL_ROW: Final = 4
-"""A line with a date and this many different values is a case, whatever it begins with."""
+"""A line with a date and this many different values is a case, unless it begins with a label."""
 _CODE: Final = re.compile(r"(?=.*[0-9]{4})[-+*()/.,'=\"\s\w]+", re.ASCII)
 
 
@@ -70,8 +71,12 @@ class Header(NamedTuple):
         row = self.values_in(cells)
         if not any(map(str.strip, row.values())):
             return "it has no text in a known column"
-        keys = (row.get(name, "").strip() for name in (NUMBER, "applyer_page_code"))
-        if any(_CODE.fullmatch(key) and (key.isdigit() or values.moment(key) is None) for key in keys):
+        number, document = (row.get(name, "").strip() for name in (NUMBER, "applyer_page_code"))
+        if _is_code(number) and any(values.moment(text) for name, text in row.items() if name != NUMBER):
+            return None
+        if is_labelled(cells) and not recognized(plain_code(document)):
+            return FOOTER
+        if _is_code(number) or _is_code(document):
             return None
         if self.table == CASES:
             is_row = len(set(filter(None, row.values()))) >= _FULL_ROW and values.moment(row.get("apply_date", ""))
@@ -87,6 +92,10 @@ class Header(NamedTuple):
             return "this is no table of cases: it has no column project_no (办件编号)"
         missing = ", ".join(both_names(self.table, name) for name in self.missing)
         return f"these columns are missing: {missing}. Name yours with --columns"
+
+
+def _is_code(cell: str) -> bool:
+    return bool(_CODE.fullmatch(cell)) and (cell.isdigit() or values.moment(cell) is None)
 
 
 def find_header(rows: Sequence[Row], columns: Columns) -> Header:

@@ -36,7 +36,7 @@ class Items:
     def _find(self, said: Mapping[str, str]) -> ServiceItem | str:
         shown = next((text for text in (said["task_name"], *(said[name] for name in _CODES)) if text), "")
         if not shown:
-            return "no column says for which service this is: task_code (实施编码) or task_name (事项名称)"
+            return "the service is not named: fill in task_code (实施编码) or task_name (事项名称)"
         explained = next(
             (self._columns.items[word(text)] for text in said.values() if word(text) in self._columns.items), None
         )

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
+from chassis.working_days import day_of
 from services.cases.catalogue.cells import ROUNDED, bare_number, plain_code
 from services.cases.taking_over import values
 from services.cases.taking_over.endings import find_end
@@ -21,7 +22,7 @@ from services.cases.taking_over.placeholders import is_no_date
 from services.cases.taking_over.tables import CASES, END, NUMBER, PAPERS, PAUSES, RESULTS, STATE, STEPS
 
 _OTHERS: Final = (STEPS, PAUSES, PAPERS, RESULTS)
-_OF_ONE_CASE: Final = ("applyer_page_code", "task_code", "task_name", "apply_date")
+_OF_ONE_CASE: Final = ("task_code", "task_name")
 _DELETED: Final = frozenset(("D", "DELETE", "删除"))
 _LONGEST_MASK: Final = 20
 _WHAT_HAS_ENDED: Final = (
@@ -107,17 +108,21 @@ class _Numbers:
 
     def aliases_of(self, number: str) -> tuple[str, ...]:
         bare = bare_number(number)
-        if not bare or len(self._by_bare[bare]) > 1:
+        if not bare or (len(self._by_bare[bare]) > 1 and not number.isdigit()):
             return ()
         widths = range(len(bare), _LONGEST_MASK + 1) if number.isdigit() else [len(bare)]
-        return tuple(alias for width in widths if (alias := bare.zfill(width)) != number)
+        return tuple(alias for width in widths if (alias := bare.zfill(width)) not in self._numbers)
 
 
 def _group(rows: Iterable[Row], found: Found) -> dict[str, list[Row]]:
+    """Return the rows of each number. One person's rows belong together even if only some have the leading zeros."""
     groups: dict[str, list[Row]] = {}
+    spellings: dict[tuple[str, str], str] = {}
     for row in rows:
         faults: list[Fault] = []
         if number := _number_in(row, faults):
+            if number.isdigit():
+                number = spellings.setdefault((number.lstrip("0"), _document_in(row)), number)
             groups.setdefault(number, []).append(row)
         else:
             found.fail(row, faults)
@@ -170,9 +175,15 @@ def _by_case(rows: Iterable[Row], numbers: _Numbers, found: Found) -> Mapping[st
 
 
 def _case_in(row: Row) -> list[str]:
-    """Return what is the same in all rows of one case: who has applied for what, and when."""
+    """Return what is the same in all rows of one case: who has applied for what, and on which day."""
     name = values.name(str(row.values.get("applyer_name", "")))
-    return [name, *(str(row.values.get(column, "")).upper() for column in _OF_ONE_CASE)]
+    applied = str(row.values.get("apply_date", ""))
+    day = str(day_of(at)) if not is_no_date(applied) and (at := values.moment(applied)) else applied
+    return [name, _document_in(row), day, *(str(row.values.get(column, "")).upper() for column in _OF_ONE_CASE)]
+
+
+def _document_in(row: Row) -> str:
+    return plain_code(str(row.values.get("applyer_page_code", ""))).upper()
 
 
 def _is_deleted(row: Row) -> bool:
