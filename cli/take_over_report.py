@@ -10,6 +10,7 @@ from typing import Final
 from services.cases.attachments.domain import printed_in
 from services.cases.taking_over.running import Found
 from services.cases.taking_over.taken import Taken
+from services.cases.taking_over.updating import Updates
 from services.cases.work.clock import OVERDUE
 
 _MOST_SUMS: Final = 10
@@ -27,6 +28,8 @@ class Report:
     taken: int = 0
     known: int = 0
     late: int = 0
+    assigned: int = 0
+    noted: int = 0
     gaps: Counter[tuple[str, str]] = field(default_factory=Counter)
     without_photo: Counter[str] = field(default_factory=Counter)
     unassigned: Counter[str] = field(default_factory=Counter)
@@ -46,6 +49,11 @@ class Report:
             self.without_photo[item.code] += 1
         if taken.former.assignee and taken.case.assignee is None:
             self.unassigned[taken.former.assignee[:40]] += 1
+
+    def count_updates(self, updates: Updates) -> None:
+        self.assigned += len(updates.assigned)
+        self.noted += len(updates.noted)
+        self.unassigned.update(name[:40] for name in updates.unassigned)
 
     def lines(self) -> Iterator[str]:
         found = self.found
@@ -75,6 +83,11 @@ class Report:
             yield "Files: " + ", ".join(f"{count:,} {outcome}" for outcome, count in files.items())
 
     def _warnings(self) -> Iterator[str]:
+        if self.assigned or self.noted:
+            get = "would get" if self.is_dry else "got"
+            yield f"Of those that were here before, {self.assigned:,} {get} their assignee and {self.noted:,} a note"
+        if self.known:
+            yield "Cases that were here before keep their state, dates, steps and answers, whatever the files say now"
         if self.late:
             yield f"{self.late:,} of the new ones are late. If they ended long ago, the files lack their end"
         for (item, name), count in self.gaps.most_common():

@@ -29,7 +29,7 @@ from services.cases.catalogue import live, sheets
 from services.cases.catalogue.model import Catalogue
 from services.cases.seals import seals_of
 from services.cases.taking_over import columns as explained
-from services.cases.taking_over import commands, contacts, files
+from services.cases.taking_over import commands, contacts, files, updating
 from services.cases.taking_over.columns import BrokenColumns, Columns
 from services.cases.taking_over.commands import AT_ONCE, Batch, Pair
 from services.cases.taking_over.former import FormerCase
@@ -181,6 +181,11 @@ class _Run:
             prepared = commands.prepare(tx, cases, accounts)
             if not self.report.is_dry:
                 contacts.complete(tx, cases, prepared.known)
+        with self._transaction() as tx:
+            updates = updating.prepare(tx, cases, prepared.known)
+            if not self.report.is_dry:
+                updating.save(tx, updates)
+        self.report.count_updates(updates)
         ready, applicants = self._open_accounts(prepared.new, cards)
         saved = self._save(ready, applicants) if ready and not self.report.is_dry else Batch(ready)
         for former, reasons in (*prepared.failed, *saved.failed):

@@ -340,7 +340,8 @@ def test_the_case_of_another_person_was_not_here_before(run, system, number, oth
 
 def test_a_case_that_was_stored_without_its_zeros_is_recognised(run, system):
     bare = str(10**11 + secrets.randbelow(10**11))
-    row = system.add(bare)
+    system.add(bare)
+    (row,) = system.tables[ACCEPT]
     here = run(system)[1][bare]
     row |= {"project_no": f"00{bare}", "apply_date": row["apply_date"][:10]}
     assert run(system)[:2] == (0, {f"00{bare}": here})
@@ -366,6 +367,27 @@ def test_assignees_and_remarks_are_taken_over(run, system, number, cases_databas
     assert rows(cases_database, statement, n=list(listed.values())) == [
         *(("eve", "承办人：李敏"), ("eve", "备注：行动不便"), (None, "承办人：赵六")),
     ]
+
+
+def test_a_repeated_run_adds_assignees_and_remarks_once(run, system, number, cases_database):
+    for each in (1, 2, 3):
+        system.add(f"{number}-{each}", state="accepted", assignee="赵六", remark="")
+    listed = list(run(as_one_list(system))[1].values())
+    with opened(cases_database, actor=OFFICER, now=system.now, places=places.read()) as tx:
+        staff.save_own_name(tx, "李敏")
+    colleague = Actor("bob", "web", roles=("officer",), department=OFFICER.department, scopes=("cases",))
+    act_on(cases_database, listed[1], colleague, "claim")
+    for row in system.tables[ACCEPT][:2]:
+        row |= {"assignee": "李敏", "remark": "行动不便"}
+    assert "1 would get their assignee and 2 a note" in run(system, "--dry-run")[2]
+    report = run(system)[2]
+    assert "1 got their assignee and 2 a note" in report
+    assert "1 of the assignee 赵六 stay unassigned" in report
+    assert "got their assignee" not in run(system)[2]
+    statement = "SELECT assignee, text FROM cases JOIN case_notes USING (number) WHERE number = :n ORDER BY id"
+    notes = ("承办人：赵六", "承办人：李敏", "备注：行动不便")
+    assert rows(cases_database, statement, n=listed[0]) == [("eve", each) for each in notes]
+    assert rows(cases_database, statement, n=listed[1]) == [("bob", each) for each in notes]
 
 
 def test_files_come_with_their_cases_once_and_wait_for_the_check(run, system, number, cases_database, tmp_path):

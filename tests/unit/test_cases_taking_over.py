@@ -677,6 +677,7 @@ def test_a_signature_or_a_total_may_fill_any_column():
         "制表人（签字）：,蒋丽,联系电话：,0826-2345678,2026-12-24",
         "广安区民政局（盖章）,经办人：,蒋丽,王强,2026-12-24",
         "合计,,,12000",
+        "合计,30,填表人：,蒋丽,2026-12-24",
     ):
         result = found(listed({}, below=line))
         assert (result.rows, result.faults, [each.line for each in result.remarks]) == (1, [], [3]), line

@@ -6,6 +6,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Sequence
+from itertools import dropwhile
 from typing import Final
 
 from services.cases.catalogue.script import to_simplified
@@ -23,7 +24,7 @@ _LABELS: Final = (
 _TOTAL: Final = (
     "(?:本页|本表|以上|总)?(?:合 *计|总 *计|小 *计|共 *计|累计|汇总|总数|总?记录总?数|总条数)(?![\u4e00-\u9fff]{3})"
 )
-_LABEL: Final = re.compile(rf"{_TOTAL}|(?:{_LABELS})(?:\(?(?:签字|签名|盖章|签章)\)?)?(?::|(?<=[人员字名章)])$)")
+_SIGNATURE: Final = re.compile(rf"(?:{_LABELS})(?:\(?(?:签字|签名|盖章|签章)\)?)?(?::|(?<=[人员字名章)])$)")
 _BEGINNING: Final = re.compile(
     f"{_TOTAL}"
     r"|(?:以上|本页|总)?(?:共有?|已选择|查询到|导出) ?(?:查询到|导出|记录)?:? ?[0-9,]+ ?[条件项行页个笔人]"
@@ -50,12 +51,11 @@ def is_labelled(cells: Sequence[str]) -> bool:
     """Return whether a row begins with the label of a total or a signature, perhaps after an office or a day. The
     names, numbers and dates that follow such a label may stand in any column."""
     texts = (_normalized(cell) for cell in cells if cell.strip())
-    for text in texts:
-        if _LABEL.match(text.replace(" ", "")):
-            return True
-        if not re.fullmatch(_OFFICE, text):
-            break
-    return False
+    first, *rest = [text.replace(" ", "") for text in dropwhile(re.compile(_OFFICE).fullmatch, texts)] or [""]
+    if re.match(_TOTAL, first):
+        # a total has a date only if it is signed
+        return any(map(_SIGNATURE.match, rest)) or not any(re.match(_DATE, text) for text in rest)
+    return bool(_SIGNATURE.match(first))
 
 
 def _normalized(cell: str) -> str:

@@ -59,6 +59,10 @@ def insert_all(session: Session, taken: Sequence[Taken]) -> None:
     """Save cases that have their numbers and applicants, with their history and notes."""
     session.execute(insert(cases), [_row(each) for each in taken])
     session.execute(insert(case_history), [entry for each in taken for entry in _history(each)])
+    add_notes(session, taken)
+
+
+def add_notes(session: Session, taken: Sequence[Taken]) -> None:
     notes = [note for each in taken for note in _notes(each)]
     if notes:
         session.execute(_ADD_NOTE, notes)

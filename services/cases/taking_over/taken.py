@@ -103,12 +103,13 @@ def take(
     history += _steps(former)
     history.sort(key=lambda entry: entry.at)
     history.append(Entry(now, CaseTakenOver.type, SYSTEM_SUBJECT, {FORMER_NUMBER: former.number}))
-    texts = (
-        in_words(former.papers),
-        former.assignee and f"承办人：{former.assignee}",
-        former.remark and f"备注：{former.remark}",
-    )
+    texts = (in_words(former.papers), *list_remarks(former))
     return Taken(former, case, form, history, [*_opinions(former), *(Note(now, each) for each in texts if each)], gaps)
+
+
+def list_remarks(former: FormerCase) -> list[str]:
+    """Return the internal notes that come from the list of cases."""
+    return [f"{label}：{text}" for label, text in (("承办人", former.assignee), ("备注", former.remark)) if text]
 
 
 def _filed(former: FormerCase, now: datetime) -> Case:
