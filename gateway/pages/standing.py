@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from gateway.languages import Catalogue
+from gateway.pages import case_steps
 from gateway.pages.days import expected_on
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
@@ -71,8 +72,10 @@ def in_words(file: dict[str, Any], say: Catalogue) -> str:
     turns = [entry["event"] for entry in file["history"] if entry["event"] in _TURNS]
     situation = _Situation(case, turns[-1] if turns else "")
     name = next(name for name, fits in _RULES if fits(situation))
+    step = case_steps.current_of(file, say) if name == "awaits-applicant" else None
     stands = say(
-        f"stands.{name}",
+        "stands.awaits-step" if step else f"stands.{name}",
+        step=step.name if step else "",
         department=_decider(file, say),
         handler=say.word("department", case["handled_by"]),
         reason=say.word("pause", _reason(file["history"])),

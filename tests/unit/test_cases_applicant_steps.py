@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from contracts.actors import Actor
-from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, VersionNeeded
 from services.cases.work import acting
 from services.cases.work.case import Case
 from services.cases.work.procedure import Procedure
@@ -65,7 +65,8 @@ def test_an_approval_comes_after_every_step(graph: str, steps: str) -> None:
         seen.append(str(case.step).upper() if case.awaits_applicant else str(case.step))
         actor = APPLICANT if case.awaits_applicant else OFFICER
         allowed = [*acting.allowed_actions(OFFICER, case, way)]
-        case = act(case, actor, next(each for each in ("approve", "accept", "finish_step") if each in allowed), way)
+        name = next(each for each in ("approve", "accept", "finish_step") if each in allowed)
+        case = act(case, actor, name, way, versions=[case.sequence])
     assert (" ".join(seen), case.decision) == (steps, "approved")
 
 
@@ -117,3 +118,12 @@ def test_a_case_that_an_earlier_release_accepted_is_not_sent_back(step: str | No
 def test_only_a_step_that_will_come_is_announced(graph: str, later: str | None) -> None:
     way = procedure(graph)
     assert way.awaited_later("visit", "accepted") == way.steps.get(later or "")
+
+
+def test_a_retry_cannot_confirm_two_steps_of_the_applicant() -> None:
+    way = procedure("apply>accept accept>pay pay>sign sign>decide decide>issue")
+    waiting = act(begun(way), OFFICER, "accept", way)
+    with pytest.raises(VersionNeeded):
+        act(waiting, APPLICANT, "finish_step", way)
+    assert act(waiting, APPLICANT, "finish_step", way, versions=[waiting.sequence]).step == "sign"
+    assert act(waiting, APPLICANT, "withdraw", way).status == "withdrawn"

@@ -237,8 +237,9 @@ def test_the_applicant_confirms_their_step_on_the_page_of_the_case() -> None:
     file["case"] |= {"applicant": "sub-1", "awaits_applicant": True}
     rpc, door = staff(file=file)
     page = door.get(PAGE, headers=ENGLISH).text
-    for words in ("is waiting for you", "Pay at window 3.", 'value="finish_step">I have done “Pay”', "Done: Visit"):
+    for words in ("Pay at window 3.", 'value="finish_step">I have done “Pay”', "Done: Visit"):
         assert words in page
+    assert "is waiting for you to do “Pay”" in page
     assert door.post(SENT_TO, data={"action": "finish_step", "_version": "2"}).status_code == 303
     assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [2])]
 

@@ -67,7 +67,7 @@ def act(
     parts = require_person(actor, case, name)
     # a partner can do nothing with an ended case, and by trying versions it could count the entries about ratings
     ignores_version = parts == [states.PARTNER] and case.status in states.ENDED
-    if not ignores_version and (versions is not None or not is_applicants(parts)):
+    if not ignores_version and (versions is not None or not is_applicants(parts) or _waits_twice(case, procedure)):
         require_version(case, name, versions)
     refusal = refusal_by_state(actor, case, name, parts, procedure, named)
     if refusal is not None:
@@ -79,6 +79,14 @@ def act(
     if faults:
         raise InvalidInput(faults)
     return change_of(situation)
+
+
+def _waits_twice(case: Case, procedure: Procedure) -> bool:
+    """Return whether another step of the applicant directly follows the one that is awaited. Without a version, the
+    retry of a confirmation would confirm that one, too."""
+    step = procedure.awaited(case.step, case.status)
+    following = procedure.usual_after(step) if step else None
+    return following is not None and procedure.waits(following)
 
 
 def is_in_hand(case: Case, actor: Actor, name: str) -> bool:
