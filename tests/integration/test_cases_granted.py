@@ -457,6 +457,22 @@ def test_doubled_numbers_are_listed_until_an_officer_has_corrected_one(office, u
     assert upgrade.findings(f"{newer} / {older}") == []
 
 
+def test_doubles_are_listed_when_a_field_becomes_unique(office, upgrade, monkeypatch):
+    monkeypatch.setattr(review, "BATCH", 10)
+    previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
+    older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
+    for catalogue, codes in ((previous.catalogue, []), (SHIPPED, ["numbers-doubled"])):
+        assert not review.check_unique(lambda: opened(office.database), catalogue)
+        assert upgrade.findings(f"{newer} / {older}") == codes
+
+
+def test_a_printed_number_is_found_without_its_label(office):
+    digits = str(uuid.uuid4().int % 10**12 + 10**12)
+    number = office.accepted(invoice_number=f"NO00{digits}")
+    office.act(number, "approve", granted={"amount": "1.00"})
+    assert found_by(office, f"00{digits}") == found_by(office, digits) == [number]
+
+
 def test_a_case_with_a_doubled_number_of_a_series_gets_a_new_one(office, upgrade, monkeypatch):
     older, later = office.approved(amount="1.00"), NOW + timedelta(minutes=1)
     given = office.read(older)["granted"]["notice_number"]

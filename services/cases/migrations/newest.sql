@@ -1011,6 +1011,12 @@ CREATE TABLE system_choices (
     system text NOT NULL
 );
 
+CREATE TABLE unique_checks (
+    item text NOT NULL,
+    fields text NOT NULL,
+    after text
+);
+
 CREATE TABLE webhook_attempts (
     id bigint NOT NULL,
     subscription uuid NOT NULL,
@@ -1351,6 +1357,9 @@ ALTER TABLE ONLY subscriptions
 
 ALTER TABLE ONLY system_choices
     ADD CONSTRAINT system_choices_pkey PRIMARY KEY (item);
+
+ALTER TABLE ONLY unique_checks
+    ADD CONSTRAINT unique_checks_pkey PRIMARY KEY (item);
 
 ALTER TABLE ONLY webhook_attempts
     ADD CONSTRAINT webhook_attempts_pkey PRIMARY KEY (id);

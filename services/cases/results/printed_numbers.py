@@ -69,7 +69,13 @@ def key_of(value: object) -> str:
 
 
 def hashes_of(item: ServiceItem, stated: Mapping[str, Any], hashes: AnswerHashes) -> list[str]:
-    return sorted({hashes.hash(_hashed(key)) for key in _keys_in(item, stated) if key})
+    return sorted({hashes.hash(_hashed(key)) for whole in _keys_in(item, stated) for key in _spellings(whole)})
+
+
+def _spellings(key: str) -> set[str]:
+    """Return a number as it is, without its label, and also without leading zeros. Either side may have these."""
+    bare = _LABEL.sub("", key)
+    return {key, bare, bare.lstrip("0")} - {""}
 
 
 def _hashed(key: str) -> str:
@@ -111,10 +117,9 @@ def find_cases(tx: Transaction, search: str) -> list[str]:
     """Return the cases whose result prints this number or code, the newest first. The caller must check who may see
     them."""
     key = key_of(search[: typed.LONGEST])
-    bare = _LABEL.sub("", key)
     # a shorter text is more likely a quantity, and one without a digit a word
-    keys = {each for each in (key, bare) if len(each) >= _MIN_DIGITS and any(map(str.isdecimal, each))}
-    document = _DOCUMENT_NUMBER.fullmatch(bare)
+    keys = {each for each in _spellings(key) if len(each) >= _MIN_DIGITS and any(map(str.isdecimal, each))}
+    document = _DOCUMENT_NUMBER.fullmatch(_LABEL.sub("", key))
     values = {
         "hashes": [each for key in keys if not id_number(key) for each in tx.seals.answers.hashes(_hashed(key))],
         "number": document[1] if document else None,

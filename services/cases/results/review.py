@@ -1,9 +1,11 @@
 """Reads each approval of a previous release once. It makes the result findable by its numbers, and records what an
-officer has to review: `onehall doctor` lists these. No result is changed."""
+officer has to review: `onehall doctor` lists these. It also compares the stored results of an item
+again when one of its fields becomes unique. No result is changed."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Final
 
 from sqlalchemy import text
@@ -11,6 +13,7 @@ from sqlalchemy import text
 from chassis.database import Database
 from services.cases.catalogue.live import VERSIONS
 from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.result_fields import UNIQUE, granted_in
 from services.cases.results import domain, printed_numbers, store, uniqueness
 from services.cases.results.domain import Content, Result
 from services.cases.seals import Seals
@@ -57,6 +60,29 @@ _RECORD_DOUBLED: Final = text(
     ON CONFLICT DO NOTHING
     """
 )
+_FORGET_CHECKS: Final = text(
+    """
+    DELETE FROM unique_checks
+    WHERE (item, fields) NOT IN (SELECT * FROM unnest(CAST(:items AS text[]), CAST(:fields AS text[])))
+    """
+)
+_BEGIN_CHECKS: Final = text(
+    """
+    INSERT INTO unique_checks (item, fields, after)
+    SELECT *, '' FROM unnest(CAST(:items AS text[]), CAST(:fields AS text[])) ON CONFLICT DO NOTHING
+    """
+)
+_NEXT_CHECK: Final = text("SELECT item, after FROM unique_checks WHERE after IS NOT NULL ORDER BY item LIMIT 1")
+_NEXT_OF_ITEM: Final = text(
+    """
+    SELECT number, (
+        SELECT CAST(id AS text) FROM results
+        WHERE results.number = cases.number AND results.status = 'valid' AND results.decision = 'approved'
+    ) AS result
+    FROM cases WHERE item = :item AND number > :after ORDER BY number LIMIT :most
+    """
+)
+_MOVE_CHECK: Final = text("UPDATE unique_checks SET after = :after WHERE item = :item")
 
 
 def read_older(transaction: Open) -> bool:
@@ -81,10 +107,39 @@ def _read_batch(tx: Transaction) -> int:
     }
     printed_numbers.save(tx.session, hashes)
     tx.session.execute(_RECORD_FROM_HISTORY, {"ids": ids, "skipped": SKIPPED, "untrue": UNTRUE, "now": tx.now})
+    _record_doubled(tx, found)
+    return len(ids)
+
+
+def check_unique(transaction: Open, catalogue: Catalogue) -> bool:
+    """Compare the next stored results of items whose unique fields have changed. Return whether more are left."""
+    unique = {
+        item.code: " ".join(sorted(names))
+        for item in catalogue.all()
+        if (names := [name for name, field in granted_in(item.description).items() if field.get(UNIQUE)])
+    }
+    marks = {"items": list(unique), "fields": list(unique.values())}
+    for _ in range(_BATCHES_AT_ONCE):
+        with transaction() as tx:
+            if not tx.session.execute(_TRY_LOCK).scalar():
+                return True
+            tx.session.execute(_FORGET_CHECKS, marks)
+            tx.session.execute(_BEGIN_CHECKS, marks)
+            check = tx.session.execute(_NEXT_CHECK).one_or_none()
+            if check is None:
+                return False
+            rows = tx.session.execute(_NEXT_OF_ITEM, {"item": check.item, "after": check.after, "most": BATCH}).all()
+            found = store.load_by_id(tx.session, tx.seals.results, [row.result for row in rows if row.result])
+            _record_doubled(replace(tx, read_catalogue=lambda: catalogue), list(found.values()))
+            after = rows[-1].number if len(rows) == BATCH else None
+            tx.session.execute(_MOVE_CHECK, {"item": check.item, "after": after})
+    return True
+
+
+def _record_doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> None:
     if pairs := list(_doubled(tx, found)):
         results, others = map(list, zip(*pairs, strict=True))
         tx.session.execute(_RECORD_DOUBLED, {"results": results, "others": others, "doubled": DOUBLED, "now": tx.now})
-    return len(ids)
 
 
 def _doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Iterator[tuple[str, str]]:

@@ -8,6 +8,7 @@ from chassis.rpc import rpc
 from chassis.timer import timer
 from contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.catalogue import live
 from services.cases.results import commands, newer, photos, queries, review, sealing
 from services.cases.results.limits import ResultKeys
 
@@ -54,6 +55,14 @@ class ResultEntrypoints(CasesBase):
     def read_older_results(self) -> bool:
         """Read the approvals of previous releases, whose replicas also decide cases during an upgrade."""
         return review.read_older(self.transaction)
+
+    @timer(interval=300, wakes_on="catalogue_revision")
+    def check_unique_fields(self) -> bool:
+        """Find stored results that have the same value in a field that has become unique."""
+        with self.transaction() as tx:
+            # the catalogue in memory may not have what has just woken this timer
+            catalogue = live.load(tx.session, tx.catalogue)
+        return review.check_unique(self.transaction, catalogue)
 
     def _result_keys(self) -> ResultKeys:
         return ResultKeys(self.settings.cases_key.get_secret_value())

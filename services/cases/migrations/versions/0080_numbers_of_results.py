@@ -24,6 +24,8 @@ def upgrade() -> None:
         )
         """
     )
+    # how far the stored results of an item were compared in its unique `fields`; `after` is null when all were
+    op.execute("CREATE TABLE IF NOT EXISTS unique_checks (item text PRIMARY KEY, fields text NOT NULL, after text)")
     with op.get_context().autocommit_block():
         build_index(op, "results_unread", "results (id) WHERE number_hashes IS NULL AND decision = 'approved'")
         build_index(
@@ -34,5 +36,5 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    op.execute("DROP TABLE results_to_review")
+    op.execute("DROP TABLE results_to_review, unique_checks")
     op.execute("ALTER TABLE results DROP COLUMN number_hashes")
