@@ -17,6 +17,7 @@ from chassis import context
 from contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceError, SessionEnded, StepUpRequired
 from gateway import problems
 from gateway.files.multipart import EmptyForm
+from gateway.limits import MAX_DEPTH
 from gateway.pages import unsent
 from gateway.pages.kiosk.targets import sign_in_for
 from gateway.pages.page import FreshSignInNeeded, Page, get_page
@@ -210,6 +211,10 @@ async def on_http_error(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)  # noqa: S101 for the type checker; registered for it alone
     if isinstance(error.__cause__, UnicodeDecodeError):
         return answer(request, problems.NOT_UTF_8)
+    if isinstance(error.__cause__, RecursionError):
+        # the JSON parser has given up before the body could be validated
+        too_deep = problems.worded([{"pointer": "", "rule": "maxDepth", "value": MAX_DEPTH}], speak(request))
+        return answer(request, PROBLEM_OF_ERROR[InvalidInput], errors=too_deep)
     problem = PROBLEM_OF_STATUS.get(error.status_code, Problem(error.status_code, "unreadable"))
     if isinstance(error, EmptyForm) and wants_page(request):
         problem = EMPTY_FORM

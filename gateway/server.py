@@ -95,6 +95,7 @@ class BoundedProtocol(HttpToolsProtocol):
     """The protocol of the HTTP server, with a limit for the headers of a request. The library httptools has no limit,
     so a header that never ends would fill the memory."""
 
+    url = b""
     _beside_body = 0
     _answering: RequestResponseCycle | None = None
     """The request that is being answered. uvicorn keeps only the one that came last, which may wait behind it."""
@@ -117,8 +118,18 @@ class BoundedProtocol(HttpToolsProtocol):
         self._beside_body += len(data)
         super().data_received(data)
         if self._beside_body > MAX_BESIDE_BODY and not self.transport.is_closing():
-            self.transport.write(_REFUSAL)
-            self.transport.close()
+            self._refuse()
+
+    def send_400_response(self, msg: str) -> None:
+        # httptools takes an address of this length for a malformed one
+        if len(self.url) >= MAX_BESIDE_BODY:
+            self._refuse()
+        else:
+            super().send_400_response(msg)
+
+    def _refuse(self) -> None:
+        self.transport.write(_REFUSAL)
+        self.transport.close()
 
     def on_body(self, body: bytes) -> None:
         # the server does not keep the frame around each chunk, so it does not count

@@ -131,8 +131,9 @@ def test_every_wrong_place_of_a_body_is_named() -> None:
     assert {error["pointer"] for error in response.json()["errors"]} == {"/item", "/form", "/extra"}
 
 
-def test_what_is_nested_beyond_reason_is_told_so() -> None:
-    form = '{"a":' * 200 + "1" + "}" * 200
+@pytest.mark.parametrize(("levels", "pointer"), [(200, "/form"), (100_000, "")])
+def test_what_is_nested_beyond_reason_is_told_so(levels: int, pointer: str) -> None:
+    form = '{"a":' * levels + "1" + "}" * levels
     response = make_door(FakeRpc()).post(
         "/api/v1/cases",
         content=f'{{"item": "x", "form": {form}}}',
@@ -140,7 +141,7 @@ def test_what_is_nested_beyond_reason_is_told_so() -> None:
     )
     assert response.status_code == 422
     assert response.json()["errors"] == [
-        {"pointer": "/form", "detail": "This has more than 8 levels inside each other. Use fewer levels."}
+        {"pointer": pointer, "detail": "This has more than 8 levels inside each other. Use fewer levels."}
     ]
 
 

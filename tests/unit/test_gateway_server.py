@@ -82,6 +82,11 @@ def test_what_is_no_body_has_an_end(pieces: list[bytes]) -> None:
     assert ask(*pieces)[:12] in (b"HTTP/1.1 431", b"")
 
 
+def test_a_long_address_that_arrives_whole_is_refused_with_the_limit() -> None:
+    assert b"64 KB" in ask(b"GET /?q=%s HTTP/1.1\r\n\r\n" % (b"x" * MAX_BESIDE_BODY))
+    assert ask(b"\0\r\n\r\n").startswith(b"HTTP/1.1 400 ")
+
+
 def test_a_body_is_not_counted() -> None:
     piece = b"%x\r\n%s\r\n" % (len(PIECE), PIECE)
     answer = ask(CHUNKED, *repeat(piece, 100), b"0\r\n\r\n")
