@@ -88,6 +88,9 @@ class ItemResult(BaseModel):
         default=None, description="how many days before its end it can be renewed; 30 if null"
     )
     fields: list[str] | None = Field(default=None, description="the fields of the form whose answers it contains")
+    labels: dict[str, LanguageText] | None = Field(
+        default=None, description="the official names of its fields. A field without one has its `x-title`"
+    )
     replaces_by: list[str] | None = Field(
         default=None,
         description="fields. A new result replaces the holder's earlier results that have the same values in these"

@@ -32,6 +32,11 @@ class _Result(BaseModel):
     department_name: LanguageText = Field(description="the name of the authority in whose name it was issued")
     issued_on: date
     valid_until: date | None = Field(description="the last day on which it is valid; null if it does not expire")
+    has_validity: bool = Field(
+        default=True,
+        description="whether it states how long it is valid. A decision does not, nor a statement of a payment or an"
+        " entry in a register without a last day",
+    )
     status: Literal["valid", "expired", "superseded", "revoked"]
     ended_at: datetime | None
 
