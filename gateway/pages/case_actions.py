@@ -143,7 +143,7 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
 async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
     """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
     if newer_certificate.is_needed(error):
-        return await newer_certificate.ask(page, number, posted)
+        return await newer_certificate.ask(page, number, posted, error)
     if granting.is_wrong(error.faults):
         return await show_page(page, number, 422, posted=posted, faults=error.faults)
     if all(fault["rule"] == "original" for fault in error.faults):

@@ -25,6 +25,7 @@ from gateway.pages.documents import (
     take_files,
 )
 from gateway.pages.forms import FilledForm
+from gateway.pages.next_step import is_replaced
 from gateway.pages.page import Page, ThisPage
 from gateway.pages.rating_form import closing_in, shown_of
 from gateway.places import KIOSK_PLACE, VISIT_PLACE
@@ -82,6 +83,7 @@ async def show_page(
         "fault_at": fault_at,
         "faults": faults,
         "was_granted": in_words((file["result"] or {}).get("granted", ()), page.say),
+        "is_replaced": is_replaced(file),
         "evidence": evidence.described(file, page),
         **await _rating(page, file),
         **declarations.described(file, page, ticked),

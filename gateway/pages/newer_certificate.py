@@ -1,4 +1,5 @@
-"""Asks an officer which certificate is to be valid, if the applicant already has one from a later application."""
+"""Asks an officer which certificate is to be valid, if the applicant already has one from a later application,
+or one that is valid for longer."""
 
 from __future__ import annotations
 
@@ -28,9 +29,20 @@ def is_needed(error: InvalidInput) -> bool:
     return any(fault["pointer"] == f"/{FIELD}" for fault in error.faults)
 
 
-async def ask(page: Page, number: str, posted: FormData) -> Response:
-    newer: dict[str, Any] | None = await page.call(cases.get_newer_certificate, number)
+async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) -> Response:
     kept = [(name, value) for name, value in fields_of(posted) if name != FIELD]
+    fault = error.faults[0]
+    if fault["rule"] == "shorter":
+        return page.render(
+            "shorter_certificate.html",
+            422,
+            posted=kept,
+            number=number,
+            kept=kept,
+            until=fault["value"],
+            section="/cases",
+        )
+    newer: dict[str, Any] | None = await page.call(cases.get_newer_certificate, number)
     return page.render(
         "newer_certificate.html",
         422,

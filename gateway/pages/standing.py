@@ -28,6 +28,7 @@ class _Situation:
 
     case: dict[str, Any]
     turn: str
+    is_replaced: bool
 
     def has(self, **values: object) -> bool:
         return all(self.case[name] == value for name, value in values.items())
@@ -45,6 +46,7 @@ _RULES: Final[tuple[_Rule, ...]] = (
     ("not-accepted", lambda it: it.has(status="not_accepted")),
     ("refused", lambda it: it.has(status="closed", decision="refused")),
     ("revoked", lambda it: it.has(status="closed") and it.turn == "case.result-revoked"),
+    ("replaced", lambda it: it.has(status="closed") and it.is_replaced),
     ("fetched", lambda it: it.has(status="closed", delivered_by="counter")),
     ("posted", lambda it: it.has(status="closed", delivered_by="post")),
     ("downloaded", lambda it: it.has(status="closed", delivered_by="download")),
@@ -70,7 +72,7 @@ def in_words(file: dict[str, Any], say: Catalogue) -> str:
     names it. `file` is the answer of `cases.get_case_file`."""
     case = file["case"]
     turns = [entry["event"] for entry in file["history"] if entry["event"] in _TURNS]
-    situation = _Situation(case, turns[-1] if turns else "")
+    situation = _Situation(case, turns[-1] if turns else "", (file.get("result") or {}).get("status") == "superseded")
     name = next(name for name, fits in _RULES if fits(situation))
     step = case_steps.current_of(file, say) if name == "awaits-applicant" else None
     stands = say(

@@ -194,6 +194,18 @@ def test_a_late_approval_of_an_older_application_changes_no_last_day_that_was_gr
     assert (result["status"], result["valid_until"]) == ("valid", "2027-01-01")
 
 
+def test_an_earlier_last_day_needs_a_question_and_after_reopening_alone_a_colleague(dated):
+    short, colleague = {"valid_until": "2026-03-02"}, replace(OFFICER, subject="colleague")
+    first, second = dated.approved(LICENCE, valid_until="2031-01-01"), dated.accepted(LICENCE)
+    assert dated.faults(second, granted=short, newer="ask") == [("/newer", "shorter")]
+    dated.act(second, "refuse", colleague)
+    dated.do(OFFICER, commands.act_on_case, second, "reopen", note="because", versions="*")
+    assert dated.faults(second, granted=short) == [("/granted/valid_until", "reopenedShorter")]
+    assert dated.read(first)["status"] == "valid"
+    dated.act(second, "approve", colleague, granted=short, newer="keep")
+    assert dated.read(first)["status"] == "superseded"
+
+
 def numbered(pattern):
     """Return an item whose results have a number of this pattern."""
     description = copy.deepcopy(SHIPPED.get(REFUND).description)

@@ -13,7 +13,7 @@ from services.cases import commands, queries
 from services.cases.application import Application
 from services.cases.catalogue.files import shipped
 from services.cases.handling import staff
-from services.cases.lists import next_case
+from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
 from tests.transactions import transaction
 
@@ -172,5 +172,8 @@ def test_the_case_of_a_principal_counts_as_the_officers_own(cases_database, citi
     if known_from != "token":
         with pytest.raises(InvalidInput):
             do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
+    else:
+        do(OFFICER, commands.act_on_case, number, "assign", details={"to": officer.subject}, versions="*")
+        assert do(officer, worklist.list_work, shown="mine", cursor=None, limit=None, name=None)["counts"]["mine"] == 0
     assert do(as_agent, queries.get_case_file, number)["case"]["number"] == number
     assert do(OFFICER, commands.act_on_case, number, "accept")["status"] == "accepted"

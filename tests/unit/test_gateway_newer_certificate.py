@@ -44,6 +44,14 @@ def test_who_has_reopened_the_case_alone_is_not_offered_to_replace(may_replace: 
     assert ('value="replace"' in page, say("rule.reopenedAlone") in page) == (may_replace, not may_replace)
 
 
+def test_the_page_asks_before_a_certificate_is_shortened() -> None:
+    asked = InvalidInput([Fault(pointer="/newer", rule="shorter", value="2031-12-27")])
+    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked)
+    page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    for shown in (say("shorter.title"), "27 December 2031", 'name="newer" value="keep"', 'name="next" value="approve"'):
+        assert shown in page
+
+
 @pytest.mark.parametrize("choice", ["keep", "replace"])
 def test_the_choice_goes_with_the_approval(choice: str) -> None:
     rpc, door = staff(file=OFFERED)

@@ -113,3 +113,8 @@ def test_there_is_an_answer_for_callers_in_every_state(language: str) -> None:
         for decision in ("approved", "refused", None) if status == states.CLOSED else (None,):
             case = CASE | {"status": status, "decision": decision}
             assert for_callers(FILE | {"case": case}, CATALOGUES[language]).endswith("." if language == "en" else "。")
+
+
+def test_nobody_is_told_to_collect_a_replaced_certificate() -> None:
+    file = FILE | {"case": CASE | {"status": "closed", "decision": "approved"}, "result": {"status": "superseded"}}
+    assert in_words(file, say) == say("stands.replaced")

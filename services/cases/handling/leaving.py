@@ -44,6 +44,18 @@ def give_back(tx: Transaction, account: str) -> None:
             released += 1
 
 
+def give_back_own(tx: Transaction) -> None:
+    """Release the actor's cases that count as their own, because they represent the applicant. Only their token says
+    so, so a colleague can assign such a case to them."""
+    if not tx.actor.represents:
+        return
+    for seen, _ in store.list_in_hand(tx.session, tx.actor.subject):
+        case = store.lock_case_at_once(tx.session, seen.number) if people.is_own(tx.actor, seen) else None
+        if case is not None and case.assignee == tx.actor.subject:
+            item = tx.item(case.item, case.item_version)
+            store.save_change(tx.session, passing.release(case, tx.now, item.procedure))
+
+
 def require_at_work(tx: Transaction) -> None:
     """Raise `NotPermitted` if the actor no longer works in their post. Their token may still be valid."""
     if not staff_posts.is_at_work(tx.session, tx.actor):

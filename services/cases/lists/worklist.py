@@ -18,7 +18,7 @@ from contracts.regions import area_of
 from services.cases import forms
 from services.cases.declarations.queries import list_to_check
 from services.cases.documents import outstanding
-from services.cases.handling import staff
+from services.cases.handling import leaving, staff
 from services.cases.lists import officers, store
 from services.cases.lists.done import list_done
 from services.cases.lists.queries import is_date_and_number
@@ -123,6 +123,7 @@ def list_work(
     _require_filter(shown)
     staff.remember(tx)
     staff.save_name(tx, name, username)
+    leaving.give_back_own(tx)
     if shown not in NOT_OPEN:
         return _list_open(tx, _wanted(tx, shown or ALL, assigned), cursor, limit)
     if shown == TO_CHECK:

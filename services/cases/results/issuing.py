@@ -20,7 +20,7 @@ from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.results import domain, numbering, sealing, store, succession
 from services.cases.results.domain import Content, Result
 from services.cases.results.succession import Held
-from services.cases.second_officer.needing import may_replace_newer
+from services.cases.second_officer.needing import may_displace
 from services.cases.transaction import Transaction
 from services.cases.work import renewal
 from services.cases.work.case import Case, Change
@@ -164,13 +164,15 @@ def _insert_in_place(
     if later is not None and said.newer == renewal.ASK:
         raise InvalidInput([Fault(pointer="/newer", rule="choose", value=later.result.number)])
     stays = later is not None and said.newer != renewal.REPLACE
-    if later is not None and not stays and not may_replace_newer(tx, case):
+    if later is not None and not stays and not may_displace(tx, case):
         raise InvalidInput([Fault(pointer="/newer", rule="reopenedAlone", value=later.result.number)])
     valid = [each for each in same if each.result.status == domain.VALID]
     former = [*valid, *(one for each in valid for one in succession.behind(held, each.result.id) if one.is_standing)]
     former = [each for each in former if each.result.number != case.number and (each.order < order or not stays)]
     if VALID_UNTIL not in said.granted:
         result = replace(result, valid_until=_last_day(tx, case, result, declared, held, former))
+    elif not stays:
+        _require_may_shorten(tx, case, result, valid, said)
     if later is not None and stays:
         result = replace(result, status=domain.SUPERSEDED, ended_at=result.issued_at, end_reason=domain.RENEWED)
         store.insert(tx.session, tx.seals.results, result, content, replaced_by=later.result.id)
@@ -183,6 +185,19 @@ def _insert_in_place(
     if any(each.result.number == case.number for each in held):
         store.follow_own(tx.session, result)
     return result
+
+
+def _require_may_shorten(tx: Transaction, case: Case, result: Result, valid: Sequence[Held], said: Said) -> None:
+    """Raise `InvalidInput` if the granted last day takes days from a valid certificate, and the officer may not do that
+    alone, or has to be asked first."""
+    until = succession.latest([result.valid_until, *(each.result.valid_until for each in valid)])
+    if until == result.valid_until:
+        return
+    value = until.isoformat() if until else None
+    if not may_displace(tx, case):
+        raise InvalidInput([Fault(pointer=f"/granted/{VALID_UNTIL}", rule="reopenedShorter", value=value)])
+    if said.newer == renewal.ASK:
+        raise InvalidInput([Fault(pointer="/newer", rule="shorter", value=value)])
 
 
 def _last_day(

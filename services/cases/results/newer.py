@@ -9,7 +9,7 @@ from services.cases import looks
 from services.cases import store as cases
 from services.cases.case_number import filing_day, is_case_number
 from services.cases.results import domain, store, succession
-from services.cases.second_officer.needing import may_replace_newer
+from services.cases.second_officer.needing import may_displace
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.work import people, states
@@ -43,7 +43,7 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     return {
         "number": other.number,
         "submitted_at": time_view(other.submitted_at),
-        "may_replace": may_replace_newer(tx, case),
+        "may_replace": may_displace(tx, case),
         "answers": [
             {
                 "title": properties[name]["x-title"],

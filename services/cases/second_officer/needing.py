@@ -42,8 +42,9 @@ def needs_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: b
     return approval.counts and not is_undone
 
 
-def may_replace_newer(tx: Transaction, case: Case) -> bool:
-    """Return whether the actor may approve the case so that it replaces the certificate of a later application.
+def may_displace(tx: Transaction, case: Case) -> bool:
+    """Return whether the actor may approve the case so that it replaces the certificate of a later application, or one
+    that is valid for longer.
 
     One officer may reopen a refusal. If they could then do this, too, any old case would let them end a certificate
     alone, without the applicant having asked for anything.
