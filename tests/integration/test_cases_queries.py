@@ -231,9 +231,9 @@ OTHER_INDEXES = """
 
 MANY_IN_WORK = """
     INSERT INTO cases (number, item, item_version, department, region, kind, applicant, channel, submitted_at,
-        updated_at, status, sequence, form, request_digest)
+        updated_at, status, sequence, form, request_digest, clock_from, due_on)
     SELECT next_case_number('2088-01-01'), 'elderly-card', 1, 'x', '511602', 'other', 'me', 'web', now(), now(),
-        'submitted', 1, '{}', '' FROM generate_series(1, 3000)
+        'submitted', 1, '{}', '', '2088-01-01', '2088-01-02' FROM generate_series(1, 3000)
 """
 
 
@@ -281,14 +281,16 @@ def test_the_next_case_of_a_worklist_is_found_in_an_index_of_open_cases(cases_da
     assert f"Index Only Scan using {index}" in plan
 
 
-@pytest.mark.parametrize(("turn", "index"), [(turns.TODAY, "cases_appointed"), (turns.WAITING, "cases_waiting")])
-def test_a_worklist_reads_few_of_the_cases_that_officers_work_on(cases_database, turn, index):
-    condition = turns.CONDITIONS[turn].replace(":today", "$1").replace(":me", "$2")
+@pytest.mark.parametrize(
+    ("part", "index"), [(0, "cases_appointed"), (3, "cases_waiting"), (4, "cases_awaiting_applicant")]
+)
+def test_a_worklist_reads_few_of_the_cases_that_officers_work_on(cases_database, part, index):
+    condition = turns.CONDITIONS[part][1].replace(":today", "$1").replace(":me", "$2")
     query = f"SELECT number, due_on FROM cases WHERE department = 'x' AND handler IS NULL AND {condition}"  # noqa: S608
     with cases_database.transaction() as session:
         session.execute(text(MANY_IN_WORK))
         session.execute(text("ANALYZE cases"))
-        session.exec_driver_sql(f"PREPARE turn_{turn} (date, text) AS {query} ORDER BY due_on, number LIMIT 51")
-        plan = "\n".join(row[0] for row in session.execute(text(f"EXPLAIN EXECUTE turn_{turn} ('2026-01-01', 'x')")))
+        session.exec_driver_sql(f"PREPARE turn_{part} (date, text) AS {query} ORDER BY due_on, number LIMIT 51")
+        plan = "\n".join(row[0] for row in session.execute(text(f"EXPLAIN EXECUTE turn_{part} ('2026-01-01', 'x')")))
         session.rollback()
     assert f"using {index}" in plan or f"on {index}" in plan

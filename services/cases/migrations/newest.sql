@@ -1077,7 +1077,7 @@ CREATE TABLE webhooks (
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
-INSERT INTO alembic_version VALUES ('0083');
+INSERT INTO alembic_version VALUES ('0084');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1402,6 +1402,8 @@ CREATE INDEX case_reservations_of_officer ON case_reservations USING btree (offi
 CREATE INDEX case_staff_of_department ON case_staff USING btree (department, seen_at);
 
 CREATE INDEX cases_appointed ON cases USING btree (appointment_on) WHERE (appointment_on IS NOT NULL);
+
+CREATE INDEX cases_awaiting_applicant ON cases USING btree (department, due_on, number) INCLUDE (status, item, region, channel, assignee, due_stage, clock_from) WHERE ((handler IS NULL) AND (status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL));
 
 CREATE INDEX cases_ending ON cases USING btree ("right"(number, 4));
 
