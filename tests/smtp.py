@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
 from aiosmtpd import controller
@@ -22,6 +23,8 @@ class Controller(controller.Controller):
 
     def cancel_tasks(self, stop_loop: bool = True) -> None:
         for line in self._lines:
-            if line.transport is not None:
-                line.transport.abort()
+            # in Python 3.11.2, a TLS transport that was closed twice fails to abort. The loop would then never stop
+            with suppress(AttributeError):
+                if line.transport is not None:
+                    line.transport.abort()
         super().cancel_tasks(stop_loop)
