@@ -133,6 +133,8 @@ class ItemResult(TypedDict):
     """how many days before its end it can be renewed; 30 if null"""
     fields: NotRequired[list[str] | None]
     """the fields of the form whose answers it contains"""
+    labels: NotRequired[dict[str, LanguageText] | None]
+    """the official names of its fields. A field without one has its `x-title`"""
     replaces_by: NotRequired[list[str] | None]
     """fields. A new result replaces the holder's earlier results that have the same values in these fields"""
     photo: NotRequired[str | None]
@@ -739,6 +741,9 @@ class ResultDetails(TypedDict):
     issued_on: str
     valid_until: str | None
     """the last day on which it is valid; null if it does not expire"""
+    has_validity: NotRequired[bool]
+    """whether it states how long it is valid. A decision does not, nor a statement of a payment or an entry in a
+    register without a last day"""
     status: Literal["valid", "expired", "superseded", "revoked"]
     ended_at: str | None
     fields: list[StatedField]
