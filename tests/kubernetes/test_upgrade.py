@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import io
 import json
 import os
 import re
 import shlex
 import subprocess
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -71,8 +69,8 @@ def test_a_released_platform_is_upgraded_by_one_command(commit, kubernetes, tmp_
         return done.stdout
 
     archive = subprocess.run(["git", "archive", commit, "deploy/k8s"], cwd=ROOT, capture_output=True, check=True)
-    with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
-        files.extractall(tmp_path, filter="data")
+    # `tarfile` of Debian 12's Python has no extraction filters, and newer ones warn without them
+    subprocess.run(["tar", "-x"], input=archive.stdout, cwd=tmp_path, check=True)
     former = write_overlay(tmp_path / "former", tmp_path / "deploy" / "k8s" / "base", FORMER)
     new = write_overlay(tmp_path / "new", ROOT / "deploy" / "k8s" / "base", NEW)
     try:
