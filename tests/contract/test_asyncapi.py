@@ -33,6 +33,7 @@ def test_a_published_event_fits_its_schema(event):
     Draft202012Validator(schema).validate(json.loads((GOLDEN / f"{name_of(event)}.json").read_text()))
 
 
+@pytest.mark.slow
 def test_the_document_is_asyncapi_3():
     Draft7Validator(json.loads(SCHEMA.read_text())).validate(DOCUMENT)
 

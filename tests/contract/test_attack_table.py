@@ -8,6 +8,7 @@ from tests.attacks import PAGES, marked, rows
 
 
 @pytest.mark.parametrize("kind", PAGES)
+@pytest.mark.slow
 def test_every_row_has_a_test(kind: str) -> None:
     written = rows(kind)
     assert len(written) > 50

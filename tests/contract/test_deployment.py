@@ -300,6 +300,7 @@ def test_compose_hands_the_proxy_on_to_those_that_use_it() -> None:
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
+@pytest.mark.slow
 def test_a_container_asks_itself_whether_it_is_well_and_no_proxy(process: Process) -> None:
     class Well(BaseHTTPRequestHandler):
         def do_GET(self) -> None:

@@ -3,6 +3,8 @@
 import re
 import shutil
 
+import pytest
+
 from gateway.styles.build import BUILD, SHEETS
 from tests.node.lint import HERE, faults
 
@@ -19,6 +21,7 @@ FAULTS = {
 }
 
 
+@pytest.mark.slow
 def test_the_linter_finds_what_they_do_not_know_and_promises_that_nobody_waits_for(tmp_path):
     """`make check` lints every script. A browser ignores a whole file if it contains syntax that it does not know."""
     scripts, tests = tmp_path / "gateway/static/app", tmp_path / "tests/node"

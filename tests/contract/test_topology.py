@@ -47,6 +47,7 @@ def test_a_service_handles_only_types_of_sources_that_it_hears(service):
 
 
 @pytest.mark.parametrize("service", ["cases", "rating"])
+@pytest.mark.slow
 def test_events_that_share_a_transaction_lock_the_case_that_is_their_subject(service):
     """Events are handled in the order of their subjects. If their handlers locked cases in another order, two
     transactions could deadlock."""
@@ -56,12 +57,14 @@ def test_events_that_share_a_transaction_lock_the_case_that_is_their_subject(ser
             assert event.subject == event.data.number, name
 
 
+@pytest.mark.slow
 def test_an_account_is_forgotten_in_a_transaction_of_its_own():
     """Forgetting an account locks the person's digest. Transactions that have just added a message may be waiting for
     it."""
     assert handled_types("notify")["account.closed"]
 
 
+@pytest.mark.slow
 def test_a_service_that_hears_a_source_does_something_with_it():
     for service, sources in topology.SUBSCRIPTIONS.items():
         handled = set(handled_types(service))

@@ -263,6 +263,7 @@ def book_of(records):
 @pytest.mark.parametrize(
     ("place", "typed"), [("XFD7", " "), ("XFD7", "see page 2"), ("A1048576", " "), ("ZZ900000", "　"), ("D1048570", "")]
 )
+@pytest.mark.slow
 def test_a_cell_far_outside_of_a_list_costs_nothing(place, typed):
     records = rows(300)
     book = book_of(records)

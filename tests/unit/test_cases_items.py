@@ -359,6 +359,7 @@ def break_question(description):
         (break_question, r"\$\.questions\[0\]\.answer: not translated into en"),
     ],
 )
+@pytest.mark.slow
 def test_a_broken_item_does_not_load(description, load, broken, reason):
     broken(description)
     with pytest.raises(BrokenCatalogue, match=reason):

@@ -17,6 +17,7 @@ def known():
     return [*map(chr, list(constants.PINYIN_DICT)[::40]), *list(constants.PHRASES_DICT)[::40]]
 
 
+@pytest.mark.slow
 def test_characters_and_phrases_sound_as_in_pypinyin(known):
     from pypinyin import lazy_pinyin
 

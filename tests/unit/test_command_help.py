@@ -29,6 +29,7 @@ def run(program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 def test_the_help_has_every_command_that_works_there():
     assert LOCAL_PACKAGES
     done = run("main()", "--help")

@@ -24,6 +24,8 @@ from tests.unit import files
 from tests.unit.gateway_fakes import FakeRpc
 from tests.unit.heic_samples import HEIC
 
+pytestmark = pytest.mark.slow
+
 ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 RED, BLUE = (200, 30, 30), (30, 60, 200)
 

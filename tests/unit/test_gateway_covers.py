@@ -78,6 +78,7 @@ def check(tmp_path: Path) -> Callable[[bytes], str | None]:
         *("hidden list", "invoice", "invoice as portfolio", "letter with a plan"),
     ],
 )
+@pytest.mark.slow
 def test_only_a_cover_is_refused(
     write: Callable[..., bytes], objects: list[bytes], fault: str | None, check: Callable[[bytes], str | None]
 ) -> None:

@@ -5,11 +5,14 @@ from __future__ import annotations
 import subprocess
 import sys
 
+import pytest
+
 from gateway.services import cases, identity
 
 _FORBIDDEN = {"services", "nameko", "eventlet", "sqlalchemy", "xlsxwriter"}
 
 
+@pytest.mark.slow
 def test_the_gateway_loads_no_service() -> None:
     code = "import sys, gateway.main; print(*{name.split('.')[0] for name in sys.modules})"
     loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout.split()

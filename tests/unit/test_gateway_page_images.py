@@ -20,6 +20,8 @@ from gateway.files.store import FileStore
 from tests.unit import files
 from tests.unit.files import stream, written_pdf
 
+pytestmark = pytest.mark.slow
+
 ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 RED, GREEN, BLUE = (200, 30, 30), (30, 160, 60), (30, 60, 200)
 

@@ -196,6 +196,7 @@ def test_the_gateway_lives_without_a_broker() -> None:
     asyncio.run(start_and_stop())
 
 
+@pytest.mark.slow
 def test_a_broker_that_signs_us_in_and_says_no_more_is_tried_again(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(broker_module, "BEGIN_SECONDS", 0.5)
     known = dict.fromkeys(("publisher_confirms", "basic.nack", "consumer_cancel_notify", "connection.blocked"), True)

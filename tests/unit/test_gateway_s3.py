@@ -38,6 +38,8 @@ from tests.processes import wait_until
 from tests.strict_s3 import FOR_BUCKETS
 from tests.unit.files import MEGABYTE, PDF
 
+pytestmark = pytest.mark.slow
+
 BUCKET = "files"
 LARGE = PDF[:-6] + os.urandom(1024) * (12 * 1024) + PDF[-6:]
 """A file of twelve megabytes. This is more than one part of a multipart upload can have."""
@@ -102,7 +104,6 @@ def put(store: FileStore, file_id: str, content: bytes, offset: int = 0) -> tupl
     return name, asyncio.run(receive(pieces(content), store, file_id, name, MAX_BYTES))
 
 
-@pytest.mark.slow
 def test_a_file_of_several_requests_is_one_file(store: FileStore) -> None:
     file = str(uuid.uuid4())
     parts = [put(store, file, LARGE[:100]), put(store, file, LARGE[100:], 100)]
@@ -113,7 +114,6 @@ def test_a_file_of_several_requests_is_one_file(store: FileStore) -> None:
         assert reader.read(100) == LARGE[BLOCK + 50 : BLOCK + 150]
 
 
-@pytest.mark.slow
 def test_an_upload_is_streamed(store: FileStore) -> None:
     """Only blocks of the smallest size that S3 accepts are in memory. The file is neither held as a whole nor written
     to a temporary file."""

@@ -80,6 +80,7 @@ def test_a_password_is_verified():
 
 
 @pytest.mark.parametrize("around", [" {}", "{} ", "{}\n", "\t{}\u3000", "\u200b{}\ufeff", "\u202a{}\u00a0"])
+@pytest.mark.slow
 def test_a_blank_that_was_pasted_with_a_password_refuses_nobody(around):
     password = "blauer Regenschirm"
     pasted = around.format(password)

@@ -9,6 +9,7 @@ import random
 import re
 from collections.abc import Callable
 
+import pytest
 from opencc import OpenCC
 
 from chassis.masking import mask
@@ -57,6 +58,7 @@ SENTENCES = (
 )
 
 
+@pytest.mark.slow
 def test_few_names_are_left_and_most_of_the_other_text() -> None:
     chance = random.Random(20261101)
     kinds = (_long_surname, _short, _usual, _nickname, _with_title, _with_dot, _traditional)

@@ -19,6 +19,8 @@ from onehall.local.state import ROOT
 from tests.command_line import call_command
 from tests.compose import project
 
+pytestmark = pytest.mark.slow
+
 DOCKER = """#!/bin/sh
 echo "$*" >>"$CALLS"
 case $1 in
