@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 import uuid
 from collections.abc import Callable, Mapping
-from datetime import UTC, datetime, timedelta
 
 import httpx2
 
@@ -87,8 +86,8 @@ class OfficeObjects:
         number = citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status().json()["number"]
         # a department can be asked if somebody there has opened the worklist
         self._browser("other-officer").get("/work").raise_for_status()
-        until = str(datetime.now(UTC).date() + timedelta(days=30))
         page = f"/cases/{number}/opinions"
+        [until] = re.findall(r'type="date" value="([0-9-]+)"', self._browser("officer").get(page).text)
         self._post("officer", page, to="market-regulation", question="Is there a licence?", until=until)
         return {"number": number, "opinion": _named(self._browser("officer").get(f"/cases/{number}"), f"{page}/")[0]}
 
