@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -12,6 +11,7 @@ import pytest
 from cli.offline.composed import BROKERS
 from onehall.local.state import ROOT
 from tests.compose import project
+from tests.debian_servers import require_command
 
 MIB = 1024 * 1024
 # the end of the file with the enabled feature flags, as each series writes it
@@ -70,12 +70,11 @@ def test_a_volume_that_somebody_has_upgraded_by_hand_is_recognised(tmp_path: Pat
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("erl"), reason="no RabbitMQ is installed")
 @pytest.mark.parametrize(("version", "code"), [("4.1.8", 1), ("4.3.0", 0)])
 def test_the_volume_stops_an_older_image_also_without_the_script(tmp_path: Path, version: str, code: int) -> None:
     start(tmp_path, "4.3.5")
     environment = {"HOME": str(tmp_path), "RABBITMQ_VERSION": version, "PATH": os.environ["PATH"]}
-    command = ["erl", "-noshell", "-s", "erlang", "halt"]
+    command = [require_command("rabbitmq-server", "erl"), "-noshell", "-s", "erlang", "halt"]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     assert (done.returncode, "rabbitmq:4.3-management" in done.stderr, done.stdout) == (code, bool(code), "")
 
