@@ -21,7 +21,7 @@ OUTSIDE: Final = {
     "broker-management": ("RabbitMQ's management", "with `https://`, port 15671"),
     "database": ("PostgreSQL", "with `sslmode=verify-full`"),
     "gateway-to-files": ("bucket for files (443), virus scanner (3310)", "the bucket"),
-    "mail": ("mail server, mailbox for emails that come back (993), providers (443), SMSC (2775)", "by their settings"),
+    "mail": ("mail server, bounce mailbox (993), providers (443), SMSC (2775)", "by their settings"),
     "registry": ("registers, external logins", _TLS),
     "seals": ("seal service, bucket for files", _TLS),
     "webhooks": ("public addresses of departments and clients", _TLS),
