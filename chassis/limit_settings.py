@@ -52,7 +52,7 @@ class LimitSettings(ProcessSettings):
         default=(EscalationRule(days=1, role="supervisor"), EscalationRule(days=3, role="operator")),
         max_length=10,
         description=(
-            "who is told about overdue work, and how many working days after its promised limit ([time "
+            "who is notified about overdue work, and how many working days after its promised limit ([time "
             "limits](time-limits.md))"
         ),
     )

@@ -85,13 +85,13 @@ class ProcessSettings(BaseSettings):
     )
     base_url: Address = Field(
         description=(
-            "the external address of the platform, without a slash at the end. It is also the issuer of every "
-            "token. Changing it ends every session and token"
+            "the public URL of the platform, without a slash at the end. It is also the issuer of every token. "
+            "Changing it ends every session and token"
         )
     )
     http_host: str = Field(
         default="127.0.0.1",
-        description="the address at which a process answers `/metrics`, `/healthz`, `/readyz` and RPC over HTTP",
+        description="the IP address on which a process serves `/metrics`, `/healthz`, `/readyz` and RPC over HTTP",
     )
     http_port: int = Field(default=0, description="the port of `ONEHALL_HTTP_HOST`; 0 means any free port")
 
@@ -115,7 +115,7 @@ class Settings(ProcessSettings):
     amqp_uri: SecretAddress = Field(
         min_length=1,
         validation_alias="AMQP_URI",
-        description="the address of the broker, `amqp://` or `amqps://`, with the account of this process",
+        description="the URL of the broker, `amqp://` or `amqps://`, with the account of this process",
     )
 
     @property
@@ -133,7 +133,9 @@ class RpcSettings(Settings):
 
     rpc_secret: SecretStr = Field(
         min_length=16,
-        description="the secret by which services recognise the gateway and `seals-cases`, which call them over HTTP",
+        description=(
+            "the secret by which services authenticate the gateway and `seals-cases`, which call them over HTTP"
+        ),
     )
 
 

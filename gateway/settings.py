@@ -36,22 +36,22 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
 
     port: int = Field(default=8000, description="the public port")
     identity_url: ServiceAddress = Field(
-        description="the address at which the gateway calls `identity` while the broker is away"
+        description="the URL at which the gateway calls `identity` while the broker is down"
     )
     cases_url: ServiceAddress = Field(
-        description="the address at which the gateway calls `cases` while the broker is away, and `seals-cases` always"
+        description="the URL at which the gateway calls `cases` while the broker is down, and `seals-cases` always"
     )
     notify_url: ServiceAddress = Field(
-        description="the address at which the gateway calls `notify` while the broker is away"
+        description="the URL at which the gateway calls `notify` while the broker is down"
     )
     rating_url: ServiceAddress = Field(
-        description="the address at which the gateway calls `rating` while the broker is away"
+        description="the URL at which the gateway calls `rating` while the broker is down"
     )
     upstreams_url: ServiceAddress = Field(
         default="http://logout-identity:8001",
         description=(
-            "the address at which the gateway asks `logout-identity` about [external logins](upstreams.md). The "
-            "default fits Compose and Kubernetes"
+            "the URL at which the gateway asks `logout-identity` about [external logins](upstreams.md). The default "
+            "fits Compose and Kubernetes"
         ),
     )
     cookie_key: SealingKey
@@ -72,24 +72,24 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
     wechat_token: SecretStr = Field(
         default=SecretStr(""),
         description=(
-            "the token of the city's WeChat official account, whose chat then tells the progress of a case; its server "
-            "address is `ONEHALL_BASE_URL` with `/callbacks/wechat`, in plain text mode"
+            "the token of the city's WeChat official account, whose chat then reports the progress of a case; its "
+            "server URL is `ONEHALL_BASE_URL` with `/callbacks/wechat`, in plain text mode"
         ),
     )
     departments_broker_url: str = Field(
         default="",
         pattern=r"^$|^amqps://[\w.-]+(:[0-9]{1,4}|:[1-5][0-9]{4})?/?$",
         description=(
-            "where departments' programs reach the broker, `amqps://host:5671`, if `AMQP_URI` is another address. "
-            "`CertificateEnds` and `onehall doctor` then tell when its certificate ends. "
+            "where departments' clients reach the broker, `amqps://host:5671`, if `AMQP_URI` is another URL. "
+            "`CertificateEnds` and `onehall doctor` then warn before its certificate expires. "
             "`deploy/compose/departments.yml` sets it"
         ),
     )
     trusted_proxies: str = Field(
         default="",
         description=(
-            "networks of your own proxies, such as `10.20.0.0/16,fd00::/8`, whose `X-Forwarded-For` tells the "
-            "visitor's address; it [limits guessing](reasons/identity.md#limits-on-guessing). Without it the peer "
+            "networks of your own proxies, such as `10.20.0.0/16,fd00::/8`, whose `X-Forwarded-For` gives the "
+            "visitor's IP address for the [rate limits](reasons/identity.md#limits-on-guessing). Without it the peer "
             "is the visitor"
         ),
     )
@@ -97,9 +97,9 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
         default="",
         pattern=r"^$|^/|^\S+:[0-9]{1,5}$",
         description=(
-            "the virus scanner, `host:port` or the path of its socket (ClamAV's `clamd`, "
-            "[set up for this](files.md#the-virus-scanner)). Required in production; while it is away, "
-            "files wait and nobody reads them"
+            "the virus scanner, `host:port` or the path of its socket (ClamAV's `clamd`, [set up for "
+            "this](files.md#the-virus-scanner)). Required in production; while it is down, files wait and nobody reads"
+            " them"
         ),
     )
     sms_templates: str | None = None
@@ -107,14 +107,16 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
     sms_callback_secret: PathSecret = Field(
         default=SecretStr(""),
         description=(
-            "the last part of the address at which providers of text messages report "
-            "([text messages](text-messages.md#receipts)), 20 characters or more; without it there is none"
+            "the last path segment of the callback URL for delivery receipts ([text "
+            "messages](text-messages.md#receipts)), 20 characters or more; without it there is none"
         ),
     )
     push_public_key: str = Field(default="", pattern=r"^[A-Za-z0-9_-]*=?$")
     time_zone: TimeZone = Field(
         default="Asia/Shanghai",
-        description="of the times on pages and in tables, and of quiet hours for people who choose no other",
+        description=(
+            "the time zone of the times on pages and in tables, and of quiet hours for people who choose no other"
+        ),
     )
 
     place_name: str = Field(

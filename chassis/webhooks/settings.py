@@ -24,9 +24,9 @@ class WebhookAddresses(ProcessSettings):
     webhook_private_addresses: str = Field(
         default="",
         description=(
-            "private networks to which webhooks and logout notices may go, besides public addresses, such as "
-            "`10.20.0.0/16,fd00::/8`. Everybody who may subscribe to events can then reach every host in "
-            "these networks, at port 443 and at ports from 1024 on"
+            "private networks to which webhooks and logout notices may go, besides public IP addresses, such as "
+            "`10.20.0.0/16,fd00::/8`. Everybody who may subscribe to events can then reach every host in these "
+            "networks, at port 443 and at ports from 1024 on"
         ),
     )
 
@@ -49,14 +49,17 @@ class SendingSettings(WebhookAddresses):
         description="certificates (PEM) of your own CA, if endpoints use it. The system's CAs are accepted, too",
     )
     webhook_timeout_seconds: float = Field(
-        default=10, gt=0, le=60, description="how long an endpoint may take to answer"
+        default=10, gt=0, le=60, description="how long an endpoint may take to respond"
     )
 
 
 class WebhookSettings(SendingSettings, Settings):
-    webhook_key: SealingKey = Field(description="32 bytes in base64url; seals the secrets that sign webhooks")
+    webhook_key: SealingKey = Field(description="32 bytes in base64url; encrypts the secrets that sign webhooks")
     other_webhook_key: SealingKey | None = Field(
         default=None,
-        description="a second key, only while `ONEHALL_WEBHOOK_KEY` changes. It can open values, but seals none",
+        description=(
+            "a second key, only while `ONEHALL_WEBHOOK_KEY` is rotated. It can decrypt what it has encrypted before, "
+            "but encrypts nothing new"
+        ),
     )
     webhook_retention_days: int = Field(default=30, ge=1, description="how long finished deliveries are kept")

@@ -14,8 +14,8 @@ class FileSettings(ProcessSettings):
     files_url: str = Field(
         pattern=r"^(file|s3|memory)://",
         description=(
-            "where files that people hand in are kept, `file:///folder` or `s3://bucket/prefix`. All replicas "
-            "need the same. Switch encryption at rest on at the bucket"
+            "where uploaded files are stored, `file:///folder` or `s3://bucket/prefix`. All replicas need the same. "
+            "Switch encryption at rest on at the bucket"
         ),
     )
     files_secret: SecretStr = Field(
@@ -28,8 +28,8 @@ class FileSettings(ProcessSettings):
     files_bucket_in_host: bool = Field(
         default=False,
         description=(
-            "`true` if the S3 server expects the bucket in the name of the host (`bucket.server`) and not in the path, "
-            "as Alibaba, Huawei and newer buckets of Tencent do. `endpoint_url` still names the server alone"
+            "`true` if the S3 server expects the bucket in the host name (`bucket.server`) and not in the path, as "
+            "Alibaba, Huawei and newer buckets of Tencent do. `endpoint_url` still names the server alone"
         ),
     )
 

@@ -16,12 +16,12 @@ class SealerSettings(SealSettings, FileSettings):
     rpc_secret: SecretStr = Field(min_length=16)
     cases_url: str = Field(pattern=r"^https?://\S+$")
     seal_secret: SecretStr = Field(
-        default=SecretStr(""), description="the secret by which the seal service recognises the platform"
+        default=SecretStr(""), description="the secret by which the seal service authenticates the platform"
     )
     seal_adapter_file: Path | None = Field(
         default=None,
         description=(
-            "a Python file of yours that speaks with the seal service, if it does not have [our "
+            "a Python file of yours that is an adapter for the seal service, if it does not have [our "
             "interface](results.md#connect-the-seal-service)"
         ),
     )

@@ -13,13 +13,17 @@ from chassis.settings import RpcSettings, SealingKey
 
 class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, FrontOfficeSettings):
     cases_key: SealingKey = Field(
-        description="32 bytes in base64url. This key encrypts drafts, names of files, evidence, results and "
-        "questions to registers"
+        description=(
+            "32 bytes in base64url. This key encrypts drafts, names of files, evidence, results and requests to "
+            "registers"
+        )
     )
     other_cases_key: SealingKey | None = Field(
         default=None,
-        description="a second key, only while `ONEHALL_CASES_KEY` changes. It can open what it has encrypted "
-        "before, but encrypts nothing new ([how](keys.md#change-a-key))",
+        description=(
+            "a second key, only while `ONEHALL_CASES_KEY` is rotated. It can decrypt what it has encrypted before, but"
+            " encrypts nothing new ([how](keys.md#rotate-a-key))"
+        ),
     )
     webhook_key: SealingKey
     other_webhook_key: SealingKey | None = None
@@ -31,5 +35,5 @@ class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, Fro
         ),
     )
     answer_days: int = Field(
-        default=10, ge=1, le=365, description="working days that an applicant has to answer, if no date is set"
+        default=10, ge=1, le=365, description="working days that an applicant has to reply, if no date is set"
     )

@@ -21,16 +21,17 @@ class IdentitySettings(RpcSettings, ManagingSettings):
     other_cookie_key: SealingKey | None = Field(
         default=None,
         description=(
-            "a second key, only while `ONEHALL_COOKIE_KEY` changes. It can open what it has encrypted before, but "
-            "encrypts nothing new ([how](keys.md#change-a-key)). Without it, forms that were open meanwhile are refused"
+            "a second key, only while `ONEHALL_COOKIE_KEY` is rotated. It can decrypt what it has encrypted before, "
+            "but encrypts nothing new ([how](keys.md#rotate-a-key)). Without it, forms that were opened before the "
+            "rotation are refused"
         ),
     )
     registry_url: str | None = Field(
         default=None,
         pattern=r"^https?://[^/]+$",
         description=(
-            "the address of the population register (`https://host`). Without it, people can confirm their identity "
-            "only at a counter ([levels of assurance](accounts.md#levels-of-assurance))"
+            "the URL of the population register (`https://host`). Without it, people can confirm their identity only "
+            "at a counter ([levels of assurance](accounts.md#levels-of-assurance))"
         ),
     )
     registry_client_id: str = Field(default="onehall", description="our client id at the population register")
@@ -51,7 +52,7 @@ class IdentitySettings(RpcSettings, ManagingSettings):
     )
     access_log_years: int = Field(default=10, ge=3, le=100, description="how long entries of the access log are kept")
     look_report_days: int = Field(
-        default=15, ge=1, le=90, description="how soon auditors must answer a citizen's report about the access log"
+        default=15, ge=1, le=90, description="how soon auditors must reply to a citizen's report about the access log"
     )
     signing_key_days: int = Field(
         default=90, ge=1, le=3650, description="after how many days new signing keys replace the old ones"
@@ -63,7 +64,10 @@ class IdentitySettings(RpcSettings, ManagingSettings):
         default=30,
         ge=1,
         le=600,
-        description="how much longer than its token a consumer may live, because renewing takes time and clocks differ",
+        description=(
+            "how much longer than its token a consumer's connection may live, because renewing takes time and clocks "
+            "differ"
+        ),
     )
 
     @field_validator("registry_url", "registry_client_secret", mode="before")

@@ -22,7 +22,7 @@ _TOKEN_MARGIN_SECONDS = 60
 class ApiSettings(ProcessSettings):
     """The settings of processes that ask the gateway's API for addresses, codes and names."""
 
-    api_url: Address = Field(description="the address at which `notify` reaches the gateway")
+    api_url: Address = Field(description="the URL at which `notify` reaches the gateway")
     notify_client_secret: SecretStr = Field(
         description="secret of the client `notify` (client credentials, scopes `contacts` and `codes`)"
     )

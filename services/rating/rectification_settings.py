@@ -22,9 +22,9 @@ class RectificationSettings(LimitSettings):
     rectification_verify_days: int = _days(
         1, "working days in which a department checks whether a bad rating is justified"
     )
-    rectification_answer_days: int = _days(5, "working days in which the department answers the citizen after that")
+    rectification_answer_days: int = _days(5, "working days in which the department replies to the citizen after that")
     rectification_settle_days: int = _days(
-        15, "working days in which the department corrects the fault after it has answered the citizen"
+        15, "working days in which the department corrects the fault after it has replied to the citizen"
     )
     rectification_review_days: int = _days(5, "working days in which another department reviews a rectification")
     rectification_silence_days: int = _days(

@@ -43,8 +43,8 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
     rating_default_days: DaysOfRegions = Field(
         default="",
         description=(
-            "regions that count a closed case as fairly satisfied if nobody has rated it within this many days:"
-            " `511602=7,510100=10`. Such cases are [counted apart](figures.md)"
+            "regions that count a closed case as fairly satisfied if nobody has rated it within this many days: "
+            "`511602=7,510100=10`. Such cases are [counted separately](figures.md)"
         ),
     )
     figures_smallest_count: int = Field(
@@ -52,10 +52,9 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
         ge=1,
         le=100,
         description=(
-            "the smallest count that the public figures show. Smaller counts are hidden, larger ones are rounded to"
-            " a multiple of it, so that nobody can be recognised. An [anonymous "
-            "rating](ratings.md#anonymous-ratings) is shown only if at least this many people could have given it. "
-            "1 shows all counts exactly"
+            "the smallest count that the public statistics show. Smaller counts are hidden, larger ones are rounded to"
+            " a multiple of it, so that nobody can be recognised. An [anonymous rating](ratings.md#anonymous-ratings) "
+            "is shown only if at least this many people could have given it. 1 shows all counts exactly"
         ),
     )
 

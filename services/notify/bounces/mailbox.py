@@ -33,7 +33,7 @@ class BounceSettings(MailSettings):
     imap_folder: str = Field(
         default="INBOX",
         pattern=r"^[ -~]+$",
-        description="the folder with the emails that came back, as the server spells it",
+        description="the folder with the bounces, as the server spells it",
     )
 
     @model_validator(mode="after")

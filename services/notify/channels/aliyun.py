@@ -32,7 +32,7 @@ from services.notify.wording import CODE, NOTICE, RECOVERY
 class AliyunSettings(ProcessSettings):
     aliyun_url: Address = Field(
         default="https://dysmsapi.aliyuncs.com",
-        description="the address of Alibaba Cloud's API for text messages, without a path",
+        description="the URL of Alibaba Cloud's API for text messages, without a path",
     )
     aliyun_key_id: str = Field(
         default="",

@@ -45,20 +45,19 @@ class MailSettings(ProcessSettings):
     smtp_tls: bool | None = Field(
         default=None,
         description=(
-            "`true`: encrypt from the first byte on, and check the server's certificate. If it is not set, this is "
-            "done on port 465 only"
+            "`true`: encrypt with implicit TLS, and check the server's certificate. If it is not set, this is done on "
+            "port 465 only"
         ),
     )
     mail_from: str = Field(
-        pattern=r"@[^@\s]+$|@[^@\s]+>$", description="the sender that people see, an address or `Name <address>`"
+        pattern=r"@[^@\s]+$|@[^@\s]+>$", description="the sender that people see, an email address or `Name <address>`"
     )
     bounce_address: str = Field(
         default="",
         pattern=r"^$|^[A-Za-z0-9._-]+@[A-Za-z0-9.-]+$",
         description=(
-            "the address to which undelivered emails come back ([how](email.md#emails-that-come-back)). The mailbox of "
-            "`bounces@hall.example` must also accept emails to `bounces+…@hall.example`. Without it, emails come back "
-            "to `ONEHALL_MAIL_FROM`"
+            "the email address for bounces ([how](email.md#bounces)). The mailbox of `bounces@hall.example` must also "
+            "accept emails to `bounces+…@hall.example`. Without it, bounces go to `ONEHALL_MAIL_FROM`"
         ),
     )
     smtp_connections: int = Field(

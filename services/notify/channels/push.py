@@ -40,20 +40,21 @@ _OUR_FAULT = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBID
 class PushSettings(SendingSettings):
     push_private_key: SecretStr = Field(
         default=SecretStr(""),
-        description="the key that signs notices in browsers; `onehall key push` makes it",
+        description="the VAPID key that signs web push notifications; `onehall key push` makes it",
     )
     push_public_key: str = Field(
         default="",
         description=(
-            "the public part of `ONEHALL_PUSH_PRIVATE_KEY`. Without it, there are no notices in browsers. After a "
-            "change, people must switch these notices on again"
+            "the public part of `ONEHALL_PUSH_PRIVATE_KEY`. Without it, there are no web push notifications. After a "
+            "change, people must switch these notifications on again"
         ),
     )
     push_contact: str = Field(
         default="",
         pattern=r"^$|^mailto:\S+@\S+$|^https://\S+$",
         description=(
-            "the address at which push services can reach you if something is wrong: `mailto:operators@hall.example`"
+            "the contact URI at which push services can reach you if something is wrong: "
+            "`mailto:operators@hall.example`"
         ),
     )
 

@@ -48,9 +48,9 @@ class RobotSettings(ProcessSettings):
     staff_robots: SecretStr = Field(
         default=SecretStr(""),
         description=(
-            "the robots that report escalated and passed-on cases in the group chats of departments: "
-            "`civil-affairs=https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=...`, one on each line or with "
-            "blanks between. If a robot of DingTalk or Feishu requires a signature, add its secret after a `#`"
+            "the bots that report escalated and passed-on cases in the group chats of departments: "
+            "`civil-affairs=https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=...`, one on each line or with spaces"
+            " between. If a bot of DingTalk or Feishu requires a signature, add its secret after a `#`"
         ),
     )
 

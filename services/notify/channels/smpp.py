@@ -54,7 +54,7 @@ class SmppSettings(ProcessSettings):
         ),
     )
     smpp_window: int = Field(
-        default=10, ge=1, le=100, description="how many messages may wait for the SMSC's answer at a time"
+        default=10, ge=1, le=100, description="how many messages may wait for the SMSC's response at a time"
     )
     smpp_a_minute: int | None = Field(
         default=None, ge=1, description="how many messages the SMSC accepts in a minute; a long message counts once"

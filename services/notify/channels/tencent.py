@@ -30,7 +30,7 @@ from services.notify.channels.tencent_signature import CONTENT_TYPE, authorizati
 class TencentSettings(ProcessSettings):
     sms_url: Address = Field(
         default="https://sms.tencentcloudapi.com",
-        description="the address of Tencent Cloud's API for text messages, without a path",
+        description="the URL of Tencent Cloud's API for text messages, without a path",
     )
     sms_secret_id: str = Field(
         default="",

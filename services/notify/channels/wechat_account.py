@@ -29,10 +29,10 @@ class NoAnswer(Away):
 class WechatAccountSettings(ProcessSettings):
     wechat_url: Address = Field(
         default="https://api.weixin.qq.com",
-        description="the address of WeChat's API, without a path; it may be a proxy of your own",
+        description="the URL of WeChat's API, without a path; it may be a proxy of your own",
     )
     wechat_app_id: str = Field(
-        default="", description="the app id of the official account that tells its followers about their cases"
+        default="", description="the app id of the official account that notifies its followers about their cases"
     )
     wechat_app_secret: SecretStr = Field(default=SecretStr(""), description="the secret of `ONEHALL_WECHAT_APP_ID`")
 

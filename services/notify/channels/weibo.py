@@ -32,7 +32,7 @@ post would be refused, too."""
 class WeiboSettings(ProcessSettings):
     weibo_url: Address = Field(
         default="https://api.weibo.com",
-        description="the address of Weibo's API, without a path; it may be a proxy of your own",
+        description="the URL of Weibo's API, without a path; it may be a proxy of your own",
     )
     weibo_token: SecretStr = Field(
         default=SecretStr(""),
