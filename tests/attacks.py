@@ -12,7 +12,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
-ROOT = Path(__file__).parents[1]
+from tests.support.repository import ROOT, find_files
+
 PAGES = {"attack": ROOT / "docs" / "security.md", "bad_input": ROOT / "docs" / "bad-input.md"}
 LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
 ROW = re.compile(r"^\| (.+?) \| .* \|$", re.MULTILINE)
@@ -39,7 +40,7 @@ def _marks(file: Path) -> Iterator[tuple[str, str, str]]:
 def marked() -> dict[tuple[str, str], list[str]]:
     """Return the marked tests by the kind and the row of their marks."""
     tests = defaultdict(list)
-    for file in sorted((ROOT / "tests").rglob("test_*.py")):
+    for file in find_files("tests", "test_*.py"):
         for kind, row, test in _marks(file):
             tests[kind, row].append(test)
     return tests

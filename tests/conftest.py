@@ -19,6 +19,7 @@ from tests.browsers import SHARED
 from tests.people import People
 from tests.platforms import fresh
 from tests.sharding import ShardScheduling, number_of
+from tests.support.repository import ROOT
 
 # The examples are always the same. So the result of a property depends neither on how busy the machine is nor on the
 # day
@@ -53,7 +54,7 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    if item.path.parent.name != "e2e" and "browser" not in getattr(item, "fixturenames", ()):
+    if not item.path.is_relative_to(ROOT / "tests/e2e") and "browser" not in getattr(item, "fixturenames", ()):
         SHARED.close()
 
 

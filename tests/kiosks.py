@@ -11,8 +11,8 @@ from playwright.sync_api import Browser, Page, ViewportSize
 
 from cli.demo import PASSWORD
 from tests import accessibility
-from tests.e2e.test_pages import AS_PAGE, QUICK, visiting
 from tests.processes import SLOW
+from tests.support.e2e.pages import AS_PAGE, QUICK, visiting
 
 UPRIGHT, WIDE = ViewportSize(width=1080, height=1920), ViewportSize(width=1920, height=1080)
 
@@ -32,7 +32,7 @@ def at_kiosk(
 
 
 def _allow_by_phone(base: str, username: str, code: str) -> None:
-    """Sign in and allow the kiosk, over HTTP. `e2e/test_places.py` does this in a browser."""
+    """Sign in and allow the kiosk, over HTTP. `tests/e2e/test_places.py` does this in a browser."""
     with httpx2.Client(base_url=base, headers=AS_PAGE, follow_redirects=True, timeout=SLOW) as phone:
         login = phone.get("/device", params={"user_code": code}).raise_for_status()
         phone.post(login.url, data={"username": username, "password": PASSWORD}).raise_for_status()

@@ -13,14 +13,16 @@ from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from cli.demo import ITEM
+from tests.accessibility import PHONE, WIDE
 from tests.browsers import ARGUMENTS, CHROMIUM
 from tests.command_line import run_command
-from tests.e2e.test_pages import PHONE, WIDE, sign_in, speak
 from tests.people import People
 from tests.platforms import fresh
 from tests.processes import wait_until
+from tests.support.e2e.pages import sign_in, speak
+from tests.support.repository import ROOT
 
-FOLDER = Path(__file__).resolve().parents[1] / "docs" / "pictures"
+FOLDER = ROOT / "docs" / "pictures"
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000
 
 

@@ -2,10 +2,11 @@
 
 import json
 from collections.abc import Iterable, Mapping
-from pathlib import Path
 from typing import Any
 
-STATEMENT = Path(__file__).with_suffix(".sql").read_text(encoding="utf-8")
+from tests.support.repository import ROOT
+
+STATEMENT = (ROOT / "tests/recounted_findings.sql").read_text(encoding="utf-8")
 
 
 def recount(

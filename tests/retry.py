@@ -24,7 +24,7 @@ MAX_FLAKY = 5
 """How many tests may be retried in one run of CI, in all its stages together."""
 
 NO_RETRY_MARKERS = {"no_retry", "attack"}
-NO_RETRY_PATH = re.compile(r"/chaos/|who_may")
+NO_RETRY_PATH = re.compile(r"/chaos/|access_matrix|who_may")
 NO_RETRY_SOURCE = re.compile(
     r"\bledger\b|Failpoint\(|\brace\(|Barrier\(|ThreadPoolExecutor\(|\b40[13]\b|FORBIDDEN|UNAUTHORIZED|NotPermitted"
 )

@@ -7,8 +7,10 @@ from pathlib import Path
 
 import pytest
 
-TESTS = Path(__file__).parent
-QUICK = (TESTS / "unit", TESTS / "contract", TESTS / "e2e" / "test_story.py")
+# This plugin is loaded first, before anything has imported the package
+pytest.register_assert_rewrite("tests.support")
+
+QUICK = [Path(__file__).parents[1] / path for path in ("tests/unit", "tests/contract", "tests/e2e/test_story.py")]
 """Where the quick tests are. The story files, corrects, decides, notifies and rates on a whole platform."""
 
 LONG_TIMEOUT = 1_800

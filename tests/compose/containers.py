@@ -15,7 +15,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import IO
 
-CHECKOUT = Path(__file__).resolve().parents[2]
+from tests.support.repository import ROOT
+
+CHECKOUT = ROOT
 PACKAGES = ("contracts", "chassis", "services", "gateway", "departments", "cli")
 
 USER = 10_001

@@ -1,7 +1,6 @@
 """The AsyncAPI document agrees with the events and the topology."""
 
 import json
-from pathlib import Path
 
 import pytest
 from jsonschema import Draft7Validator, Draft202012Validator
@@ -11,9 +10,10 @@ from contracts.asyncapi import document
 from contracts.events import EVENTS, name_of
 from departments.credentials import RESOURCE, SCOPE
 from tests.node import MODULES
+from tests.support.repository import ROOT
 
 DOCUMENT = document("0.1.0", "https://hall.example")
-GOLDEN = Path(__file__).parent / "golden"
+GOLDEN = ROOT / "tests/contract/golden"
 
 SCHEMA = MODULES / "@asyncapi" / "specs" / "schemas" / "3.0.0.json"
 

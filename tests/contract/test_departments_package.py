@@ -7,14 +7,13 @@ import shutil
 import subprocess
 import sys
 from importlib.metadata import PathDistribution
-from pathlib import Path
 
 import pytest
 
 from contracts import installed
 from contracts.release import VERSION
+from tests.support.repository import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = """
 import contracts.events, contracts.release, departments, onehall
 assert onehall.Subscriber is departments.Subscriber

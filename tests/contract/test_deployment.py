@@ -47,8 +47,7 @@ from onehall.local.programs import Program, all_programs, supervisor_configurati
 from onehall.local.report import Failure
 from onehall.local.state import State, ports_for
 from services.cases.registries.settings import RegistrySettings
-
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.repository import ROOT
 
 COMMANDS = {process.name: list(process.arguments) for process in processes()}
 METRICS_PORT = "8001"

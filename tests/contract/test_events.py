@@ -3,7 +3,6 @@
 import json
 from dataclasses import fields
 from datetime import UTC, datetime
-from pathlib import Path
 
 import pytest
 from cloudevents.core.bindings.http import from_http_event
@@ -12,8 +11,9 @@ from hypothesis import strategies as st
 
 from contracts.envelope import CONTENT_TYPE, MAX_BYTES, Envelope, UnreadableEvent
 from contracts.events import EVENTS, Event, name_of
+from tests.support.repository import ROOT
 
-GOLDEN = Path(__file__).parent / "golden"
+GOLDEN = ROOT / "tests/contract/golden"
 EXAMPLE = {
     "count": 30,
     "number": "202611240000012",

@@ -8,8 +8,8 @@ import pytest
 import yaml
 
 from deploy.check import network_table, network_ways
+from tests.support.repository import ROOT
 
-ROOT = Path(__file__).parents[2]
 PAGE = (ROOT / network_table.PAGE).read_text()
 
 

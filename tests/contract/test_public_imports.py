@@ -9,7 +9,8 @@ from collections.abc import Iterator
 from importlib import import_module
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.repository import ROOT
+
 PAGE = ROOT / "docs" / "compatibility.md"
 PUBLIC = ("onehall", "departments", "contracts")
 INTERNAL = ("chassis", "cli", "gateway", "services")

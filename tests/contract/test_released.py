@@ -11,7 +11,6 @@ import copy
 import inspect
 import json
 import re
-from pathlib import Path
 
 import pytest
 
@@ -29,9 +28,10 @@ from services.notify.service import NotifyService
 from services.rating.service import RatingService
 from tests.contract import offered
 from tests.contract.stricter import Comparison
+from tests.support.repository import ROOT
 from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
 
-RELEASED = Path(__file__).parent / "released"
+RELEASED = ROOT / "tests/contract/released"
 API = ("openapi", "openapi-second", "openapi-third", "openapi-fourth")
 COMMANDS = (
     (onehall, "onehall"),

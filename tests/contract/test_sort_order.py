@@ -9,11 +9,11 @@ from __future__ import annotations
 import ast
 import re
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[2]
+from tests.support.repository import ROOT, find_files
+
 FOLDERS = ("chassis", "cli", "services")
 
 OTHER_KEYS = {
@@ -93,7 +93,7 @@ def test_every_order_ends_with_a_key_column() -> None:
     found = [
         (str(file.relative_to(ROOT)), line, column)
         for folder in FOLDERS
-        for file in sorted((ROOT / folder).rglob("*.py"))
+        for file in find_files(folder, "*.py")
         if "migrations" not in file.parts and re.search("ORDER BY|order_by", source := file.read_text())
         for line, column in last_columns(source)
         if column not in keys

@@ -4,15 +4,15 @@ import json
 import subprocess
 import sys
 from functools import cache
-from pathlib import Path
 
 import pytest
 
 from contracts import topology
 from contracts.envelope import Envelope
 from contracts.events import EVENTS
+from tests.support.repository import ROOT
 
-GOLDEN = Path(__file__).parent / "golden"
+GOLDEN = ROOT / "tests/contract/golden"
 
 # Importing a service class loads Nameko, which must not meet the threads of other tests. So another process does it.
 LOOK = """

@@ -4,35 +4,31 @@ and shown to nobody else."""
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from urllib.parse import quote
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.accessibility import PHONE
-from tests.e2e.test_pages import (
-    QUICK,
+from tests.processes import wait_until
+from tests.support.e2e.installed_app import ITEM, KEPT_FORMS, TYPED_HERE, come_online, drafts_of, open_item, phone
+from tests.support.e2e.pages import (
     base,
     browser,
     follow,
-    open_signed_in,
     press,
     say,
     sign_in,
     sign_out_online,
-    speak,
     submit,
     visiting,
 )
-from tests.processes import SLOW, wait_until
 from tests.variants import long
 
-__all__ = ("base", "browser")
+__all__ = ("base", "browser", "phone")
 
 pytestmark = pytest.mark.slow
 
-ITEM = "/app/items/residence-permit"
 ADDRESS, OTHER, LATER, LOST, NEVER_SENT = "建安北路8号", "思源大道2号", "思源大道3号", "平安大道5号", "金安大道4号"
 UNNOTICED = "建安南路6号"
 MANIFEST = """async () => {
@@ -44,50 +40,8 @@ MANIFEST = """async () => {
     });
     return [manifest, await Promise.all(icons)];
 }"""
-KEPT_FORMS = """async () => {
-    const [name] = await caches.keys();
-    const kept = name ? await (await caches.open(name)).keys() : [];
-    return kept.filter(({ url }) => url.includes("/offline/items/")).length;
-}"""
-TYPED_HERE = """() => new Promise(resolve => {
-    indexedDB.open("onehall-app", 1).onsuccess = ({ target: { result: database } }) => {
-        database.transaction("drafts").objectStore("drafts").getAll().onsuccess = ({ target }) => {
-            database.close();
-            resolve(target.result.map(({ fields }) => fields.current_address?.[0]));
-        };
-    };
-})"""
-KNOWS_WHO = """() => new Promise(resolve => {
-    indexedDB.open("onehall-app", 1).onsuccess = ({ target: { result: database } }) => {
-        database.transaction("facts").objectStore("facts").get("account").onsuccess = ({ target }) => {
-            database.close();
-            resolve(target.result === document.getElementById("device").dataset.account);
-        };
-    };
-})"""
 NO_WORKER_COMES = "navigator.serviceWorker.register = () => new Promise(() => {})"
 """On a bad network, the browser may take minutes to look for a newer worker."""
-OF_KEPT_PAGES = 'script[src$="/app/offline.js"], script[src$="/app/form.js"]'
-"""The scripts that only the pages for people without a network have."""
-
-
-@pytest.fixture
-def phone(browser: Browser, base: str) -> Iterator[Page]:
-    context = browser.new_context(
-        base_url=base, viewport=PHONE, has_touch=True, is_mobile=True, locale="en", user_agent=QUICK
-    )
-    context.set_default_timeout(SLOW * 1000)
-    speak(context, base, "en")
-    yield context.new_page()
-    context.close()
-
-
-def open_item(page: Page, username: str) -> None:
-    """Sign in to the app, and open a service item. Wait until the app has stored its empty form for later."""
-    open_signed_in(page, f"/app/login?next={ITEM}", username)
-    wait_until("the form is kept", lambda: page.evaluate(KEPT_FORMS))
-    # the form may be there from the person before
-    wait_until("the phone knows who has it", lambda: page.evaluate(KNOWS_WHO))
 
 
 def begin_anew(page: Page) -> None:
@@ -99,29 +53,6 @@ def type_without_network(page: Page, address: str) -> None:
     page.goto(f"{ITEM}/apply")
     page.locator("#current_address").fill(address)
     expect(page.locator("#kept")).to_have_text(say("app.kept"))
-
-
-def come_online(phone: Page, address: str | None = None) -> None:
-    """Let the phone have a network again, and load this address or the present page from the gateway. A busy browser
-    needs a moment to notice the network, and shows a kept page until then."""
-    phone.context.set_offline(False)
-
-    def is_online() -> bool:
-        if address:
-            phone.goto(address)
-        else:
-            phone.reload()
-        return not phone.locator(OF_KEPT_PAGES).count()
-
-    wait_until("the browser has noticed the network", is_online)
-
-
-def drafts_of(people, username: str) -> list[str]:
-    """Return the addresses that this person has typed into the forms of their drafts."""
-    citizen = people.sign_in(username)
-    drafts = citizen.get("/api/v1/drafts").raise_for_status().json()["items"]
-    forms = [citizen.get(f"/api/v1/drafts/{each['id']}").json()["form"] for each in drafts]
-    return [form["current_address"] for form in forms if "current_address" in form]
 
 
 def test_browsers_can_install_the_app(phone):

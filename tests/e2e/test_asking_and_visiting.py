@@ -7,15 +7,8 @@ from playwright.sync_api import expect
 from chassis import clock
 from chassis.working_days import day_of
 from tests.accessibility import require_for_everybody
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    visiting,
-    words_of,
-)
 from tests.processes import wait_until
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
 from tests.variants import ways
 
 pytestmark = pytest.mark.slow

@@ -10,6 +10,7 @@ from joserfc.jwk import ECKey
 
 from cli.oidc import authorize
 from tests.people import APP
+from tests.support.e2e.problem_details import problem_of
 
 VERIFIER = "v" * 43
 
@@ -36,15 +37,6 @@ def authorization(**changes):
         "code_challenge_method": "S256",
     }
     return {name: value for name, value in (parameters | changes).items() if value is not None}
-
-
-def problem_of(response, status):
-    assert response.status_code == status
-    assert response.headers["Content-Type"] == "application/problem+json"
-    problem = response.json()
-    assert problem["status"] == status
-    assert problem["title"]
-    return problem
 
 
 @pytest.mark.parametrize(("username", "password"), [("citizen", "wrong"), ("nobody", "onehall-demo")])

@@ -14,7 +14,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from tests.e2e.test_bad_input import problem_of
+from tests.support.e2e.problem_details import problem_of
 from tests.unit import files
 
 ITEM = "residence-permit"

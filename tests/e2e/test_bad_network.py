@@ -10,22 +10,13 @@ import pytest
 from PIL import Image
 from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.e2e.test_app import TYPED_HERE, come_online, drafts_of, open_item, phone
-from tests.e2e.test_drafts import expect_said
-from tests.e2e.test_kiosk_filing import draft, paper, scan
-from tests.e2e.test_pages import (
-    base,
-    browser,
-    expect_history,
-    follow,
-    open_signed_in,
-    press,
-    say,
-    visiting,
-)
 from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.processes import wait_until
+from tests.support.e2e.filing import expect_said
+from tests.support.e2e.installed_app import TYPED_HERE, come_online, drafts_of, open_item, phone
+from tests.support.e2e.kiosk_filing import draft, paper, scan
+from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, say, visiting
 from tests.unit.files import PDF
 from tests.variants import long
 

@@ -11,13 +11,7 @@ from playwright.sync_api import expect
 from cli.demo import PASSWORD
 from gateway.languages import CATALOGUES
 from tests.command_line import standard_input
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    sign_in,
-    visiting,
-)
+from tests.support.e2e.pages import base, browser, follow, sign_in, visiting  # noqa: F401 - fixtures
 from tests.variants import ways
 
 pytestmark = pytest.mark.slow

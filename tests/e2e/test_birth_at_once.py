@@ -11,16 +11,8 @@ from playwright.sync_api import Browser, Page, expect
 from onehall.local.evidence_registers import BIRTHS
 from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    press,
-    visiting,
-    words_of,
-)
-from tests.e2e.test_registering import begin, give_codes, give_details, let_it_wait, new_number
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting, words_of  # noqa: F401 (two are fixtures)
+from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number
 from tests.variants import ways, without_scripts
 
 pytestmark = pytest.mark.slow

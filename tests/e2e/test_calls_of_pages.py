@@ -14,7 +14,7 @@ import pytest
 
 from chassis import context
 from chassis.settings import load
-from cli.demo import ITEM, PASSWORD
+from cli.demo import ITEM
 from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
@@ -22,15 +22,13 @@ from gateway.rpc.client import Rpc
 from gateway.rpc.direct import Direct
 from gateway.settings import GatewaySettings
 from services.identity.demo import PARTICULARS
+from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor
 from tests.unit.gateway_fakes import addresses_for_people
 
 pytestmark = pytest.mark.slow
 
 MOST = 2
 
-ONCE_IN_A_WHILE = ("identity.get_web_session", "identity.get_visit", "identity.answer_protocol jwks")
-"""Calls that are not counted, because the gateway makes them only every half minute. They say who the visitor is, or
-get the keys that prove it."""
 
 WITHOUT_END = "/news"
 """The end of the address from which an open page gets its events. It is not counted, because the answer never ends."""
@@ -56,25 +54,6 @@ class CountingRpc(Rpc):
         called = f"{call.name} {call.args[0]}" if call.method == "answer_protocol" else call.name
         self.calls[context.correlation_id.get()].append(called)
         return await super().send(call)
-
-
-class Visitor:
-    """A browser of one person. Its requests go to a gateway that runs in the process of the tests."""
-
-    def __init__(self, app: Any, base: str) -> None:
-        transport = httpx2.ASGITransport(app=app)
-        self.client = httpx2.AsyncClient(transport=transport, base_url=base, headers={"Accept": "text/html"})
-
-    async def follow(self, method: str, address: str, **form: str) -> httpx2.Response:
-        answer = await self.client.request(method, address, data=form or None)
-        while answer.is_redirect:
-            answer = await self.client.get(answer.headers["location"])
-        return answer
-
-    async def sign_in(self, start: str, username: str) -> None:
-        login = await self.follow("GET", start)
-        there = await self.follow("POST", str(login.url), username=username, password=PASSWORD)
-        assert there.status_code == httpx2.codes.OK, there.url
 
 
 @pytest.fixture

@@ -18,7 +18,8 @@ from pypdf import PdfReader
 from services.cases.catalogue import files
 from services.cases.results.domain import last_day
 from tests.accessibility import PHONE
-from tests.e2e.test_pages import (  # noqa: F401 - two are fixtures
+from tests.processes import wait_until
+from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
     answer,
     base,
     begin,
@@ -32,7 +33,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - two are fixtures
     sign_out_online,
     visiting,
 )
-from tests.processes import wait_until
 from tests.unit.files import PDF, picture
 from tests.variants import long, ways, with_scripts
 

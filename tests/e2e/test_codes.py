@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import uuid
 from datetime import UTC, datetime
 
@@ -17,7 +16,7 @@ from services.identity.keys import Keys
 from services.identity.transaction import Call, Configuration
 from services.notify.store import deliveries
 from tests.processes import wait_until
-from tests.sent_mails import mails
+from tests.support.e2e.sent_messages import sent_subjects, sent_texts
 
 pytestmark = pytest.mark.slow
 
@@ -45,7 +44,7 @@ def test_a_code_reaches_the_person_and_comes_back_once(platform, identity, notif
     with call.transaction() as tx:
         challenge = issue_code(tx, Recipient(address, kind, locale="en"), "test")
 
-    received = _texts if kind == "sms" else _subjects
+    received = sent_texts if kind == "sms" else sent_subjects
     texts = wait_until(f"the {kind} is there", lambda: received(platform.state, address))
 
     assert len(texts) == 1
@@ -61,12 +60,3 @@ def test_a_code_reaches_the_person_and_comes_back_once(platform, identity, notif
 def _status(notify, challenge):
     with notify.transaction() as session:
         return session.scalar(select(deliveries.c.status).where(deliveries.c.recipient == challenge))
-
-
-def _texts(state, number):
-    messages = [json.loads(path.read_text()) for path in state.sms.glob("[!.]*.json")]
-    return [message["text"] for message in messages if message["to"] == number]
-
-
-def _subjects(state, address):
-    return [mail.subject for mail in mails(state) if mail.to == address]

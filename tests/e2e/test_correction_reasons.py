@@ -9,15 +9,10 @@ import pytest
 from playwright.sync_api import expect
 
 from contracts.correction_reasons import INCOMPLETE, WORDS
-from tests.e2e.test_officers_day import decide
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    open_signed_in,
-    visiting,
-)
 from tests.processes import wait_until
 from tests.sent_mails import mails
+from tests.support.e2e.casework import decide
+from tests.support.e2e.pages import base, browser, open_signed_in, visiting  # noqa: F401 - fixtures
 from tests.unit.files import picture
 from tests.variants import with_scripts
 

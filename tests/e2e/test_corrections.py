@@ -5,17 +5,8 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    expect_history,
-    follow,
-    open_signed_in,
-    press,
-    say,
-    visiting,
-)
 from tests.processes import wait_until
+from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, say, visiting  # noqa: F401 - fixtures
 from tests.unit.files import PDF
 from tests.variants import long, with_scripts, without_scripts
 

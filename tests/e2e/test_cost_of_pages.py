@@ -37,9 +37,9 @@ from services.identity.service import IdentityService
 from services.notify.service import NotifyService
 from services.rating.service import RatingService
 from tests.command_line import run_command, standard_input
-from tests.e2e.test_calls_of_pages import ONCE_IN_A_WHILE, Visitor
 from tests.processes import wait_until
 from tests.statements import counting
+from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor
 
 pytestmark = pytest.mark.slow
 

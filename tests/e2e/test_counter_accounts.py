@@ -14,18 +14,9 @@ from playwright.sync_api import expect
 from cli import oidc
 from cli.demo import ITEM, PASSWORD, SECRET
 from gateway.languages import CATALOGUES
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    press,
-    say,
-    sign_in,
-    visiting,
-)
-from tests.e2e.test_registering import begin, give_codes, give_details, let_it_wait, new_number
 from tests.processes import wait_until
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number
 from tests.variants import long
 
 pytestmark = pytest.mark.slow

@@ -5,16 +5,8 @@ from playwright.sync_api import expect
 
 from cli.demo import ITEM
 from tests.accessibility import require_for_everybody
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    press,
-    say,
-    sign_in_unseen,
-    visiting,
-)
 from tests.new_citizens import CITIZENS, replace_citizens
+from tests.support.e2e.pages import base, browser, follow, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.variants import also_in_full
 
 pytestmark = pytest.mark.slow

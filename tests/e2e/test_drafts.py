@@ -8,9 +8,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.e2e.test_pages import base, browser, follow, open_signed_in, say, visiting  # noqa: F401 - fixtures
-from tests.e2e.test_uploads import draft  # noqa: F401 - fixture
 from tests.processes import wait_until
+from tests.support.e2e.filing import (
+    draft,  # noqa: F401 - fixture
+    expect_said,
+)
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, say, visiting  # noqa: F401 - fixtures
 
 PAUSE, AGAIN, LONGEST_HOLD = 1_200, 10_000, 3_000
 """The times after which the page's script saves, in milliseconds. In these tests, time only passes when a test says
@@ -20,10 +23,6 @@ so."""
 def saved(people, draft: str) -> dict[str, object]:  # noqa: F811
     form: dict[str, object] = people.sign_in("citizen").get(f"/api/v1{draft}").raise_for_status().json()["form"]
     return form
-
-
-def expect_said(page: Page, key: str) -> None:
-    expect(page.locator("#draft-status")).to_contain_text(say(key).partition("{")[0].strip())
 
 
 def fill_in_elsewhere(people, draft: str, **changes: str) -> None:  # noqa: F811

@@ -6,17 +6,8 @@ from playwright.sync_api import expect
 from gateway.languages import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import require_for_everybody
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    press,
-    say,
-    sign_in_unseen,
-    visiting,
-)
 from tests.processes import wait_until
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.variants import also_in_full, languages
 
 pytestmark = pytest.mark.slow

@@ -19,9 +19,9 @@ from departments import ClientCredentials, Subscriber
 from departments.answers import Answers
 from onehall.local.evidence_registers import BIRTHS
 from onehall.local.platform import Platform
-from tests.e2e.test_subscriptions import reading
 from tests.people import People
 from tests.processes import wait_until
+from tests.support.e2e.subscriptions import reading
 
 pytestmark = pytest.mark.slow
 

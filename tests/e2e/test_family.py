@@ -9,14 +9,8 @@ from gateway.languages import CATALOGUES, LANGUAGES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE, require_for_everybody
 from tests.counted_ways import Cost, CountedWay
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    sign_in_unseen,
-    visiting,
-)
 from tests.processes import wait_until
+from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.variants import long
 
 pytestmark = pytest.mark.slow

@@ -7,14 +7,7 @@ from playwright.sync_api import expect
 from gateway.languages import CATALOGUES
 from onehall.local.evidence_registers import BIRTHS
 from tests.accessibility import require_for_everybody
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    press,
-    visiting,
-)
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting  # noqa: F401 - fixtures
 from tests.variants import languages
 
 pytestmark = pytest.mark.slow

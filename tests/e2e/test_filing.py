@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
-from PIL import Image, ImageDraw, ImageFilter
+from PIL import Image, ImageFilter
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from cli.demo import ITEM
@@ -16,7 +15,9 @@ from gateway.languages import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
+from tests.processes import SLOW
+from tests.support.e2e.filing import photo_of
+from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     MOST_PAGES,
     QUICK,
     answer,
@@ -31,7 +32,6 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     speak,
     visiting,
 )
-from tests.processes import SLOW
 from tests.variants import long, ways, without_scripts
 
 pytestmark = pytest.mark.slow
@@ -143,21 +143,6 @@ def test_two_tabs_fill_in_one_draft(browser, base, people):  # noqa: F811
         expect(two.locator("form#application")).to_contain_text("思源大道3号")
         send(two)
         expect(two.get_by_role("status")).to_contain_text(say("case.submitted-banner"))
-
-
-def photo_of(tmp_path: Path, name: str, changed: Callable[[Image.Image], Image.Image] = Image.Image.copy) -> Path:
-    """Make a file with a photo, as a phone takes it: a white paper with writing on a table. `changed` can change the
-    picture before it is saved."""
-    taken = Image.new("RGB", (1600, 1200), (90, 70, 50))
-    paper = Image.new("RGB", (1000, 700), (240, 240, 235))
-    draw = ImageDraw.Draw(paper)
-    for line in range(12):
-        for word in range(10):
-            draw.rectangle((60 + 90 * word, 50 + 50 * line, 120 + 90 * word, 70 + 50 * line), fill=(20, 20, 30))
-    taken.paste(paper, (300, 250))
-    file = tmp_path / f"{name}.jpg"
-    changed(taken).save(file)
-    return file
 
 
 def choose(page: Page, document: str) -> Locator:

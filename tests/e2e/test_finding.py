@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, Page, expect
 from gateway.languages import CATALOGUES
 from tests.accessibility import PHONE
 from tests.counted_ways import Cost, CountedWay
-from tests.e2e.test_pages import base, browser, sign_in_unseen, visiting  # noqa: F401
+from tests.support.e2e.pages import base, browser, sign_in_unseen, visiting  # noqa: F401
 from tests.variants import long, with_scripts
 
 say = CATALOGUES["zh-Hans"]

@@ -10,20 +10,14 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from gateway.pages.unsent import SEEN_AT
-from tests.e2e import test_pages
-from tests.e2e.test_counter import CARD, at_counter
-from tests.e2e.test_kiosk import person  # noqa: F401 - fixture
-from tests.e2e.test_officers_day import OFFICER, clear, file_case
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    words_of,
-)
 from tests.id_numbers import new_credit_code
 from tests.kiosks import at_kiosk
 from tests.people import People
+from tests.support.e2e.casework import OFFICER, clear, file_case
+from tests.support.e2e.counter import CARD, at_counter
+from tests.support.e2e.kiosk import person  # noqa: F401 - fixture
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import visiting as visiting_pages
 from tests.variants import ways, with_scripts
 
 pytestmark = pytest.mark.slow
@@ -45,7 +39,7 @@ it."""
 @contextmanager
 def visiting(browser: Browser, base: str, language: str = "en", *, scripts: bool = True) -> Iterator[Page]:  # noqa: F811
     """Open a page in a browser with its own name, as people's browsers have."""
-    with test_pages.visiting(browser, base, language, scripts=scripts, name=None) as page:
+    with visiting_pages(browser, base, language, scripts=scripts, name=None) as page:
         page.add_init_script(HELD)
         yield page
 

@@ -8,21 +8,11 @@ from playwright.sync_api import expect
 from gateway.languages import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    base,
-    begin,
-    browser,
-    follow,
-    press,
-    sign_in,
-    sign_in_unseen,
-    submit,
-    visiting,
-)
-from tests.e2e.test_registering import begin as register
-from tests.e2e.test_registering import give_codes
 from tests.processes import wait_until
 from tests.sent_mails import mails
+from tests.support.e2e.pages import base, begin, browser, follow, press, sign_in, sign_in_unseen, submit, visiting  # noqa: F401 (two are fixtures)
+from tests.support.e2e.registration import begin as register
+from tests.support.e2e.registration import give_codes
 
 pytestmark = pytest.mark.slow
 say, chinese = CATALOGUES["en"], CATALOGUES["zh-Hans"]

@@ -6,16 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.accessibility import PHONE
-from tests.e2e.test_filing import photo_of
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    begin,
-    browser,
-    press,
-    say,
-    sign_in_unseen,
-    visiting,
-)
+from tests.support.e2e.filing import photo_of
+from tests.support.e2e.pages import base, begin, browser, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.variants import long, with_and_without_scripts
 
 pytestmark = pytest.mark.slow

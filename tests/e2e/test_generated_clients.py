@@ -23,11 +23,11 @@ from tests.case_systems import api_of, give, register_system, token_of
 from tests.node import MODULES
 from tests.people import People
 from tests.processes import SLOW
+from tests.support.repository import ROOT
 from tests.unit.files import PDF
 
 pytestmark = pytest.mark.long
 
-ROOT = Path(__file__).parents[2]
 GUIDE = ROOT / "docs" / "departments.md"
 
 

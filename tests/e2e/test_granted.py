@@ -9,14 +9,8 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from tests.accessibility import require_for_everybody
-from tests.e2e.test_officers_day import scan
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    visiting,
-)
+from tests.support.e2e.casework import scan
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - fixtures
 from tests.variants import ways
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.accessibility import PHONE
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
+from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     answer,
     base,
     begin,
@@ -21,8 +21,8 @@ from tests.e2e.test_pages import (  # noqa: F401 - fixtures
     visiting,
     words_of,
 )
-from tests.e2e.test_registering import begin as begin_registration
-from tests.e2e.test_registering import give_codes, new_number
+from tests.support.e2e.registration import begin as begin_registration
+from tests.support.e2e.registration import give_codes, new_number
 from tests.variants import ways
 
 pytestmark = pytest.mark.slow

@@ -5,40 +5,23 @@ from __future__ import annotations
 
 import json
 import re
-import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, ViewportSize, expect
 
-from chassis.database import Database
-from cli.demo import PASSWORD
-from contracts.actors import Actor
-from services.identity import registering
-from services.identity.accounts.domain import Account
-from services.identity.identifiers import store as identifiers
-from services.identity.identifiers.domain import Particulars
-from services.identity.keys import Keys
-from services.identity.transaction import Call, Configuration
 from tests.counted_ways import CountedWay
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    QUICK,
-    base,
-    browser,
-    follow,
-    press,
-    say,
-    speak,
-)
-from tests.id_numbers import new_id_number
 from tests.kiosks import UPRIGHT, WIDE, require_accessible
 from tests.processes import SLOW, wait_until
+from tests.support.e2e.kiosk import Person, person
+from tests.support.e2e.pages import QUICK, base, browser, follow, press, say, speak  # noqa: F401 (two are fixtures)
 from tests.variants import languages, long, with_and_without_scripts, with_scripts
+
+__all__ = ("person",)
 
 pytestmark = pytest.mark.slow
 
@@ -59,31 +42,6 @@ MEASURED = """() => {
         width: document.documentElement.scrollWidth,
     };
 }"""
-
-
-@dataclass(frozen=True)
-class Person:
-    username: str
-    phone: str
-    id_number: str
-
-
-@pytest.fixture
-def person(platform: Any) -> Iterator[Person]:
-    """A new person who has never used a kiosk, and is old enough for every service. Their phone number and ID number
-    are confirmed."""
-    database = Database(platform.environment["ONEHALL_IDENTITY_DATABASE_URL"])
-    keys = Keys(platform.environment["ONEHALL_COOKIE_KEY"])
-    here = Configuration("local", platform.environment["ONEHALL_BASE_URL"])
-    call = Call(Actor("", ""), datetime.now(UTC), here, lambda: keys, database, lambda do, *given: do(*given))
-    id_number = new_id_number(date(1891, 1, 1) + timedelta(days=secrets.randbelow(365)))
-    new = Person(f"kiosk-{secrets.token_hex(6)}", f"+86137{secrets.randbelow(10**8):08}", id_number)
-    account = registering.register_account(call, Account("", new.username, "陈晓明"), Particulars(), PASSWORD)
-    with call.transaction() as tx:
-        own = Particulars(id_number=new.id_number, phone=new.phone)
-        identifiers.save(tx.session, keys.vault, account.subject, own, tx.now)
-    yield new
-    database.dispose()
 
 
 @contextmanager

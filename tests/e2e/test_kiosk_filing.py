@@ -5,33 +5,25 @@ from datetime import UTC, datetime, timedelta
 from io import BytesIO
 
 import pytest
-from PIL import Image
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from gateway.languages import CATALOGUES
-from gateway.pages.qr_codes import drawn
 from services.cases.drafts.domain import MOST_DRAFTS
 from tests import accessibility
-from tests.accessibility import PHONE, require_for_everybody
+from tests.accessibility import require_for_everybody
 from tests.counted_ways import CountedWay
-from tests.e2e.test_kiosk import person  # noqa: F401 - fixture
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    AS_PAGE,
-    base,
-    browser,
-    follow,
-    visiting,
-    words_of,
-)
 from tests.kiosks import UPRIGHT, WIDE, at_kiosk, require_accessible
-from tests.processes import SLOW
+from tests.support.e2e.kiosk import person  # noqa: F401 - fixture
+from tests.support.e2e.kiosk_filing import ITEM, draft, paper, scan
+from tests.support.e2e.pages import AS_PAGE, base, browser, follow, visiting, words_of  # noqa: F401 - fixtures
 from tests.unit.files import PDF
 from tests.variants import languages, ways_with_and_without_scripts
 
+__all__ = ("draft", "paper")
+
 pytestmark = pytest.mark.slow
 
-ITEM = "elderly-card"
 ADDRESS = "四川省广安市广安区北街5号"
 A4 = (595, 842)
 REFRESH = '<meta http-equiv="refresh" content="{}; '
@@ -102,37 +94,6 @@ def test_who_has_too_many_drafts_is_told_so(browser, base, people, person):  # n
         kiosk.locator("#address").fill(ADDRESS)
         follow(kiosk.get_by_role("button", name=CATALOGUES["en"]("kiosk-filing.next")))
         expect(kiosk.get_by_role("alert")).to_have_text(CATALOGUES["en"]("draft.too-many"))
-
-
-@pytest.fixture
-def draft(people):
-    """The address of a draft at the kiosk. All its questions are answered, and its documents are missing."""
-    citizen = people.sign_in("citizen2")
-    made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status()
-    yield f"/kiosk/drafts/{made.json()['id']}"
-    citizen.delete(f"/api/v1/drafts/{made.json()['id']}")
-
-
-@pytest.fixture
-def paper(tmp_path):
-    path = tmp_path / "image.jpg"
-    # the picture is as bright as paper, because the phone rejects dark photos
-    Image.new("RGB", (900, 1200), "skyblue").save(path, "JPEG")
-    return path
-
-
-def scan(browser, base, kiosk, language="en"):  # noqa: F811
-    """Open the page that the QR code on the kiosk's page leads to, in a browser like that of a phone."""
-    ticket = kiosk.locator("#documents").get_attribute("data-ticket")
-    dots = kiosk.locator("#documents .oh-qr path[stroke]").get_attribute("d")
-    assert f'd="{dots}"' in drawn(f"{base}/bring#{ticket}")
-    phone = browser.new_page(
-        base_url=base, viewport=PHONE, locale=language, has_touch=True, is_mobile=True, device_scale_factor=2
-    )
-    phone.set_default_timeout(SLOW * 1000)
-    phone.goto(f"/bring#{ticket}")
-    expect(phone.locator(".oh-box").first).to_be_visible()
-    return phone
 
 
 def test_a_paper_takes_a_touch_on_the_phone_and_is_seen_at_the_kiosk(browser, base, draft, paper):  # noqa: F811

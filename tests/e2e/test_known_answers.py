@@ -10,8 +10,8 @@ import pytest
 from cli.demo import PASSWORD
 from cli.oidc import sign_in
 from services.identity.demo import ACCOUNTS
-from tests.e2e.test_kiosk import person  # noqa: F401 (a fixture)
-from tests.e2e.test_sign_in import RP_TEST
+from tests.support.e2e.kiosk import person  # noqa: F401 (a fixture)
+from tests.support.e2e.oidc import RP_TEST
 
 ITEM = "residence-permit"
 KNOWN = f"/api/v1/items/{ITEM}/known-answers"

@@ -9,8 +9,8 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from gateway.languages import CATALOGUES
-from tests.e2e.test_pages import base, browser, open_signed_in, press, sign_in_unseen, visiting  # noqa: F401
 from tests.people import People
+from tests.support.e2e.pages import base, browser, open_signed_in, press, sign_in_unseen, visiting  # noqa: F401
 
 pytestmark = pytest.mark.slow
 

@@ -2,55 +2,18 @@
 
 from __future__ import annotations
 
-import io
 import re
 
 import pytest
-from PIL import Image
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    require_for_everybody,
-    sign_in_unseen,
-    visiting,
-    words_of,
-)
+from tests.accessibility import require_for_everybody
 from tests.id_numbers import new_credit_code
-from tests.people import People
+from tests.support.e2e.casework import OFFICER, PAPERS, clear, decide, file_case
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.variants import ways, ways_with_and_without_scripts, with_scripts
 
 pytestmark = pytest.mark.slow
-
-OFFICER = "officer2"
-ITEM = "sole-trader"
-PAPERS = ("operator-identity", "premises")
-
-
-def scan(pages: int = 1) -> bytes:
-    made = io.BytesIO()
-    first, *others = (Image.new("RGB", (210, 297), (250 - 60 * page, 250, 250)) for page in range(pages))
-    first.save(made, "PDF", save_all=True, append_images=others)
-    return made.getvalue()
-
-
-def file_case(people: People, papers: tuple[str, ...] = PAPERS, pages: int = 1) -> str:
-    number = str(people.file(item=ITEM).json()["number"])
-    for paper in papers:
-        sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan(pages))}}
-        people.sign_in("citizen").post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
-    return number
-
-
-def clear(people: People) -> None:
-    """Refuse all cases that wait in the department. After that, the button "next" only leads to the cases of this
-    test."""
-    officer = people.sign_in(OFFICER)
-    while number := officer.post("/api/v1/cases/next").raise_for_status().json()["number"]:
-        people.act(OFFICER, number, "accept_and_refuse", note="It is no case of this test.").raise_for_status()
 
 
 @ways
@@ -86,10 +49,6 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
         expect(officer).to_have_url(re.compile(rf"{re.escape(base)}/work(\?|$)"))
     for number, decision in zip(numbers, wanted, strict=True):
         assert f"case.{decision}" in [entry["event"] for entry in people.history(number)]
-
-
-def decide(officer: Page, action: str) -> None:
-    follow(officer.locator(f"button[name=next][value={action}]"))
 
 
 @ways_with_and_without_scripts

@@ -5,8 +5,9 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.e2e.test_app import KEPT_FORMS, TYPED_HERE, come_online, phone
-from tests.e2e.test_pages import (
+from tests.processes import wait_until
+from tests.support.e2e.installed_app import KEPT_FORMS, TYPED_HERE, come_online, phone
+from tests.support.e2e.pages import (
     answer,
     base,
     browser,
@@ -19,7 +20,6 @@ from tests.e2e.test_pages import (
     sign_in,
     visiting,
 )
-from tests.processes import wait_until
 
 __all__ = ("base", "browser", "phone")
 

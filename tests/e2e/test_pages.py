@@ -2,180 +2,42 @@
 
 import re
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, nullcontext
-from http import HTTPStatus
+from contextlib import ExitStack
 from io import BytesIO
-from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
+from playwright.sync_api import Browser, Page, expect
 from pypdf import PdfReader
 
-from cli.demo import ITEM, PASSWORD
-from gateway.languages import CATALOGUES, LANGUAGES, Catalogue
+from cli.demo import ITEM
+from gateway.languages import CATALOGUES, LANGUAGES
 from tests import accessibility
 from tests.accessibility import NARROW, PHONE, WIDE, require_fitting, require_for_everybody  # noqa: F401 (for others)
-from tests.browsers import SHARED
 from tests.debian_servers import free_port
-from tests.e2e.test_sign_in import RP_TEST, authorization_url
 from tests.page_client import browsing, send_password, text_of
-from tests.processes import SLOW, wait_until
+from tests.processes import wait_until
+from tests.support.e2e.oidc import RP_TEST, authorization_url
+from tests.support.e2e.pages import (
+    answer,
+    base,
+    begin,
+    browser,
+    expect_history,
+    fill_in,
+    follow,
+    open_answers,
+    press,
+    say,
+    send,
+    sign_in,
+    sign_in_unseen,
+    speak,
+    submit,
+    visiting,
+)
 from tests.variants import also_in_full, languages, long, with_and_without_scripts, with_scripts
 
-AS_PAGE = {"Accept": "text/html"}
-QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36"
-"""The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
-once: `test_first_moment.py` has browsers for which a page must be visible first."""
-
-say = CATALOGUES["en"]
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with SHARED.using() as browser:
-        yield browser
-
-
-@pytest.fixture(scope="module")
-def base(platform):
-    return platform.environment["ONEHALL_BASE_URL"]
-
-
-@contextmanager
-def visiting(
-    browser: Browser,
-    base: str,
-    language: str = "en",
-    *,
-    scripts: bool = True,
-    news: bool = False,
-    name: str | None = QUICK,
-) -> Iterator[Page]:
-    """Open a page in a new browser with a wide window. Unless `news` is true, the page of a case says nothing when the
-    case changes, so that no message covers what a test presses. `name` is the name that the browser sends, or `None`
-    for its own."""
-    context = browser.new_context(
-        base_url=base, viewport=WIDE, java_script_enabled=scripts, locale=language, user_agent=name
-    )
-    if not news:
-        context.add_init_script("delete window.EventSource")
-    context.set_default_timeout(SLOW * 1000)
-    speak(context, base, language)
-    yield context.new_page()
-    context.close()
-
-
-def speak(context: BrowserContext, base: str, language: str) -> None:
-    context.add_cookies([{"name": "onehall_language", "value": language, "url": base}])
-
-
-def sign_in(page: Page, username: str = "citizen", password: str = PASSWORD) -> None:
-    page.locator("#username").fill(username)
-    page.locator("#password").fill(password)
-    follow(page.locator("form:has(#password) button"))
-
-
-def open_signed_in(page: Page, address: str, username: str = "citizen") -> None:
-    """Open an address that asks for a sign-in, and arrive as this person, with a new session. The browser does not show
-    the form, which takes longer than many a test: this is for tests that are not about signing in."""
-    page.goto(_send_password(page, address, username))
-
-
-def sign_in_unseen(page: Page, username: str = "citizen") -> None:
-    """Give the browser a new session of this person, and show no page."""
-    arrived = page.request.get(_send_password(page, "/login/start", username), headers=AS_PAGE)
-    assert arrived.ok, arrived.url
-
-
-def _send_password(page: Page, address: str, username: str) -> str:
-    """Send the form to which `address` leads, with the cookies of the browser. Return where the answer leads."""
-    form = page.request.get(address, headers=AS_PAGE)
-    assert urlsplit(form.url).path == "/login", f"{address} asks for no sign-in"
-    said = {"username": username, "password": PASSWORD}
-    answer = page.request.post(form.url, form=said, headers=AS_PAGE, max_redirects=0)
-    assert answer.status == HTTPStatus.SEE_OTHER, f"{username} is not let in: {answer.status}"
-    return answer.headers["location"]
-
-
-def follow(control: Locator) -> None:
-    """Click something that leads to another page, and wait until that page has loaded."""
-    with control.page.expect_navigation():
-        control.click()
-
-
-def words_of(page: Page) -> Catalogue:
-    """Return the catalogue with the texts in the language that the page has."""
-    return CATALOGUES[page.locator("html").get_attribute("lang") or ""]
-
-
-def press(page: Page, key: str) -> None:
-    button = page.get_by_role("button", name=words_of(page)(key), exact=True)
-    # the first page of an application changes its address when its script has made the draft. `follow` would take that
-    # for the next page
-    may_change_address = page.locator("[name=begun_offline]").count()
-    with page.expect_event("load") if may_change_address else nullcontext():
-        follow(button)
-
-
-def sign_out_online(phone: Page) -> None:
-    """Let the phone have a network again, and sign out. A busy browser needs a moment to notice the network, and shows
-    the page for people without one until then."""
-    phone.context.set_offline(False)
-
-    def is_online() -> bool:
-        phone.goto("/app/me")
-        return phone.get_by_role("button", name=words_of(phone)("sign-out.button"), exact=True).is_visible()
-
-    wait_until("the browser has noticed the network", is_online)
-    press(phone, "sign-out.button")
-
-
-def fill_in(page: Page, form: dict[str, str]) -> None:
-    """Fill in the fields that the page shows. A question that depends on another one appears at once only with
-    scripts."""
-    for name, value in form.items():
-        if not page.locator(f'[name="{name}"]').count():
-            continue
-        control = page.locator(f'[name="{name}"]').first
-        if control.get_attribute("type") == "radio":
-            page.locator(f'[name="{name}"][value="{value}"]').check()
-        elif control.is_visible():
-            control.fill(value)
-
-
-MOST_PAGES = 12
-
-
-def begin(page: Page, item: str = ITEM, base: str = "") -> None:
-    """Open the first questions of a new application. The person may have begun others before."""
-    page.goto(f"{base}/items/{item}/apply?anew=1")
-
-
-def open_answers(page: Page) -> None:
-    """Unfold the answers that are filled in already, so that they can be changed."""
-    folded = page.locator("details.oh-answer:not([open]) > summary:visible")
-    while folded.count():
-        folded.first.click()
-
-
-def answer(page: Page, form: dict[str, str]) -> None:
-    """Answer the questions of an application page by page, until its last page is open."""
-    for _ in range(MOST_PAGES):
-        if "/check" in page.url:
-            return
-        fill_in(page, form)
-        press(page, "filing.continue")
-    raise AssertionError(page.url)
-
-
-def submit(page: Page, form: dict[str, str]) -> None:
-    """Answer all questions of an application and file it. The documents are handed in later."""
-    answer(page, form)
-    send(page)
-
-
-def send(page: Page) -> None:
-    follow(page.locator("#send button"))
+__all__ = ("base", "browser")
 
 
 def file_case(page: Page, form: dict[str, str]) -> str:
@@ -184,12 +46,6 @@ def file_case(page: Page, form: dict[str, str]) -> str:
     submit(page, form)
     expect(page.get_by_role("status")).to_contain_text(say("case.submitted-banner"))
     return page.locator(".oh-number").first.inner_text()
-
-
-def expect_history(page: Page, *events: str, words: str = "happened") -> None:
-    """Check that the page lists these events as the history of a case, with the latest one first. `words` names the
-    texts for the events: those for staff differ from those for applicants."""
-    expect(page.locator(".oh-timeline__event")).to_have_text([say.word(words, event) for event in events])
 
 
 @pytest.mark.slow

@@ -8,18 +8,11 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.accessibility import require_for_everybody
 from tests.counted_ways import CountedWay
-from tests.e2e.test_officers_day import OFFICER, PAPERS, clear, decide, file_case
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    require_for_everybody,
-    visiting,
-    words_of,
-)
-from tests.e2e.test_worklist import working
+from tests.support.e2e.casework import OFFICER, PAPERS, clear, decide, file_case
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.worklist import working
 from tests.variants import long, ways, ways_without_scripts
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,10 @@ from playwright.sync_api import expect
 
 from cli.demo import ITEM
 from services.identity.demo import PARTICULARS
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
+from tests.accessibility import require_for_everybody
+from tests.page_client import browsing, send_password
+from tests.processes import wait_until
+from tests.support.e2e.pages import (  # noqa: F401 (two are fixtures)
     answer,
     base,
     browser,
@@ -16,13 +19,10 @@ from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
     follow,
     open_signed_in,
     press,
-    require_for_everybody,
     say,
     sign_in,
     visiting,
 )
-from tests.page_client import browsing, send_password
-from tests.processes import wait_until
 from tests.variants import languages
 
 pytestmark = pytest.mark.slow

@@ -10,9 +10,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from gateway.languages import CATALOGUES
-from tests.e2e.test_pages import base, browser, open_signed_in, press, visiting
 from tests.processes import wait_until
 from tests.push_service import SETTINGS, PushService
+from tests.support.e2e.pages import base, browser, open_signed_in, press, visiting
 
 __all__ = ("base", "browser")
 

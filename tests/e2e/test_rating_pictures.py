@@ -8,16 +8,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    base,
-    browser,
-    follow,
-    press,
-    say,
-    sign_in_unseen,
-    visiting,
-    words_of,
-)
+from tests.support.e2e.pages import base, browser, follow, press, say, sign_in_unseen, visiting, words_of  # noqa: F401 (two are fixtures)
 from tests.variants import long, with_scripts
 
 pytestmark = pytest.mark.slow

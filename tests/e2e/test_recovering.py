@@ -19,20 +19,13 @@ from services.identity.identifiers.domain import Particulars
 from services.identity.identifiers.vault import Vault
 from services.identity.keys import Keys
 from services.identity.transaction import Call, Configuration
-from tests.e2e.test_codes import _subjects as subjects_of_mails
-from tests.e2e.test_codes import _texts as texts_to
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    base,
-    browser,
-    follow,
-    require_for_everybody,
-    say,
-    sign_in,
-    visiting,
-)
+from tests.accessibility import require_for_everybody
 from tests.id_numbers import new_id_number
 from tests.processes import wait_until
 from tests.sent_mails import mails
+from tests.support.e2e.pages import base, browser, follow, say, sign_in, visiting  # noqa: F401 (two are fixtures)
+from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
+from tests.support.e2e.sent_messages import sent_texts as texts_to
 from tests.variants import also_in_full, languages
 
 pytestmark = pytest.mark.slow
@@ -69,10 +62,10 @@ class Forgetful:
 
     def link_to(self, page, subject):
         """Return the link to this page from the mail with this subject."""
-        (text,) = wait_until(subject, lambda: self._texts(subject))
+        (text,) = wait_until(subject, lambda: self.sent_texts(subject))
         return re.search(rf"/{page}/[a-z0-9-]+", text)[0]
 
-    def _texts(self, subject):
+    def sent_texts(self, subject):
         return [mail.text for mail in mails(self.state) if mail.to == self.mail and mail.subject == subject]
 
 

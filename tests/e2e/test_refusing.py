@@ -3,16 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    press,
-    require_for_everybody,
-    sign_in_unseen,
-    visiting,
-    words_of,
-)
+from tests.accessibility import require_for_everybody
+from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.variants import ways
 
 pytestmark = pytest.mark.slow

@@ -22,8 +22,9 @@ from playwright.sync_api import Page, expect
 from cli.demo import PASSWORD
 from gateway.languages import CATALOGUES
 from services.identity.oauth.client_assertion import TYPE
-from tests.e2e.test_pages import browser, require_for_everybody, visiting  # noqa: F401 - a fixture
+from tests.accessibility import require_for_everybody
 from tests.processes import wait_until
+from tests.support.e2e.pages import browser, visiting  # noqa: F401 - a fixture
 from tests.variants import languages, with_and_without_scripts
 
 

@@ -4,33 +4,16 @@ that has demanded the account."""
 from __future__ import annotations
 
 import json
-import re
-import secrets
 from contextlib import ExitStack, closing
-from datetime import date
 
 import httpx2
 import pytest
 from playwright.sync_api import expect
 
 from cli import oidc
-from gateway.languages import CATALOGUES
-from tests.e2e.test_codes import _subjects as subjects_of_mails
-from tests.e2e.test_codes import _texts as texts_to
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    base,
-    browser,
-    follow,
-    open_signed_in,
-    press,
-    require_for_everybody,
-    say,
-    sign_in,
-    submit,
-    visiting,
-)
-from tests.id_numbers import new_id_number
-from tests.processes import wait_until
+from tests.accessibility import require_for_everybody
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, submit, visiting  # noqa: F401 (two are fixtures)
+from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number
 from tests.variants import languages
 
 pytestmark = pytest.mark.slow
@@ -38,52 +21,6 @@ pytestmark = pytest.mark.slow
 APP = oidc.Client("app", "http://127.0.0.1:9777/callback")
 ITEM = "medical-reimbursement"
 """The code of an item for which the person's identity must have been checked."""
-
-
-def new_number(year: int) -> str:
-    """Return a new ID number of somebody who was born in this `year`. The year decides what `onehall.local.registry`
-    answers about the person."""
-    return new_id_number(date(year, 1, 1))
-
-
-def begin(page, *kinds):
-    """Enter a new address of each of these kinds (`phone`, `email`) on the first page of the registration. Return the
-    addresses by their kinds."""
-    new = {"phone": f"137{secrets.randbelow(10**8):08}", "email": f"{secrets.token_hex(6)}@example.org"}
-    said = {kind: new[kind] for kind in kinds}
-    for field, value in said.items():
-        page.locator(f"#{field}").fill(value)
-    follow(page.locator("form[action^='/register'] button"))
-    page.wait_for_url("**/register/codes?**")
-    return said
-
-
-def give_codes(page, platform, said):
-    received = {"email": subjects_of_mails, "phone": texts_to}
-    for field, value in said.items():
-        address = f"+86{value}" if field == "phone" else value
-        (text,) = wait_until(
-            f"the code for {field} is there", lambda r=received[field], a=address: r(platform.state, a)
-        )
-        page.locator(f"#{field}").fill(re.search("[0-9]{6}", text)[0])
-    follow(page.locator("form[action^='/register/codes?'] button"))
-    page.wait_for_url("**/register/details**")
-
-
-def give_details(page, id_number):
-    """Type name, ID number and a new password. Return the password."""
-    said = {"name": "陈晓明", "id_number": id_number, "password": f"{secrets.token_hex(6)} {secrets.token_hex(4)}"}
-    for field, value in said.items():
-        page.locator(f"#{field}").fill(value)
-    follow(page.locator("form[action^='/register/details'] button"))
-    return said["password"]
-
-
-def let_it_wait(page):
-    """Skip the last step of the registration, in which people can have their identity checked."""
-    say_here = CATALOGUES[page.locator("html").get_attribute("lang")]
-    expect(page.locator("h1")).to_have_text(say_here("identity.last-step"))
-    follow(page.get_by_role("link", name=say_here("identity.later")))
 
 
 def test_who_registers_in_the_middle_of_an_application_is_back_in_it(browser, base, platform, people):  # noqa: F811

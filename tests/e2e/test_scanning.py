@@ -12,7 +12,8 @@ import pytest
 import segno
 from playwright.sync_api import Browser, Page, expect
 
-from tests.e2e.test_pages import PHONE, base, browser, follow, press, say, sign_in, visiting
+from tests.accessibility import PHONE
+from tests.support.e2e.pages import base, browser, follow, press, say, sign_in, visiting
 
 __all__ = ("base", "browser")
 

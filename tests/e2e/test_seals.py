@@ -17,10 +17,10 @@ from gateway.languages import CATALOGUES
 from onehall.local.platform import Platform
 from onehall.local.seal_authority import ROOT
 from tests.documents import checked
-from tests.e2e.test_pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - two are fixtures
 from tests.kiosks import at_kiosk
 from tests.people import People
 from tests.processes import Failpoint, running, wait_until
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - two are fixtures
 
 pytestmark = pytest.mark.slow
 

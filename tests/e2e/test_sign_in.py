@@ -4,35 +4,14 @@ from contextlib import closing
 
 import httpx2
 import pytest
-from authlib.common.security import generate_token
-from authlib.oauth2.rfc7636 import create_s256_code_challenge
 
 from cli.oidc import Client, authorize, sign_in
-
-RP_TEST = Client(
-    "rp-test",
-    "http://127.0.0.1:9555/callback",
-    "onehall-demo-secret",
-    "openid profile email offline_access cases",
-)
+from tests.support.e2e.oidc import RP_TEST, authorization_url
 
 
 @pytest.fixture
 def base(platform):
     return platform.environment["ONEHALL_BASE_URL"]
-
-
-def authorization_url(base, client, **more):
-    verifier = generate_token(48)
-    parameters = {
-        "client_id": client.client_id,
-        "response_type": "code",
-        "redirect_uri": client.redirect_uri,
-        "scope": "openid",
-        "code_challenge": create_s256_code_challenge(verifier),
-        "code_challenge_method": "S256",
-    }
-    return str(httpx2.URL(f"{base}/oauth/authorize", params=parameters | more))
 
 
 def test_the_second_client_asks_no_password(base):

@@ -7,18 +7,11 @@ import pytest
 from playwright.sync_api import expect
 
 from contracts.id_numbers import as_typed
-from tests.e2e.test_counter import CARD, at_counter, history
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    require_for_everybody,
-    sign_in_unseen,
-    visiting,
-    words_of,
-)
-from tests.e2e.test_registering import new_number
+from tests.accessibility import require_for_everybody
 from tests.processes import wait_until
+from tests.support.e2e.counter import CARD, at_counter, history
+from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.registration import new_number
 from tests.unit.files import PDF
 from tests.variants import ways, ways_without_scripts
 

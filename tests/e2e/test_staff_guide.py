@@ -3,13 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    sign_in_unseen,
-    visiting,
-)
+from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
 
 pytestmark = pytest.mark.slow
 

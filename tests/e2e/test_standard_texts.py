@@ -7,14 +7,9 @@ import uuid
 import pytest
 from playwright.sync_api import expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    require_for_everybody,
-    speak,
-)
-from tests.e2e.test_worklist import working
+from tests.accessibility import require_for_everybody
+from tests.support.e2e.pages import base, browser, follow, speak  # noqa: F401 - fixtures
+from tests.support.e2e.worklist import working
 from tests.variants import languages, with_scripts, without_scripts
 
 pytestmark = pytest.mark.slow

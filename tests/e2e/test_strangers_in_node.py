@@ -8,7 +8,6 @@ import secrets
 import subprocess
 from collections.abc import Callable
 from contextlib import closing
-from pathlib import Path
 from typing import Any
 
 import httpx2
@@ -23,9 +22,10 @@ from tests.debian_servers import free_port
 from tests.node import MODULES
 from tests.processes import SLOW
 from tests.strangers import REDIRECT_URI, Person, play
+from tests.support.repository import ROOT
 from tests.variants import long
 
-GUIDE = Path(__file__).parents[2] / "docs" / "identity.md"
+GUIDE = ROOT / "docs" / "identity.md"
 
 Play = Callable[..., Any]
 

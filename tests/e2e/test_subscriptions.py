@@ -1,9 +1,8 @@
 """A department and a hospital subscribe over the API, and read their events with the departments' library."""
 
 import json
-import threading
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 
@@ -15,6 +14,7 @@ from chassis.database import Database
 from cli.demo import SECRET
 from departments import BrokerUnreachable, ClientCredentials, QueueNotFound, Subscriber
 from tests.processes import wait_until
+from tests.support.e2e.subscriptions import reading
 
 SUBSCRIPTIONS = "/api/v1/subscriptions"
 
@@ -51,32 +51,6 @@ def name(department):
     yield name
     # a subscription that stays gets a copy of the events of all later tests
     department.delete(f"{SUBSCRIPTIONS}/{name}")
-
-
-class Heard:
-    """The events that a program has received. Each is a tuple: subject, type, and the id of the replay that has sent it
-    again, if any."""
-
-    def __init__(self) -> None:
-        self.events: list[tuple[str, str, str | None]] = []
-
-    def of(self, *numbers: str, replay: str | None = None) -> list[tuple[str, str]]:
-        return [(number, kind) for number, kind, by in self.events if number in numbers and by == replay]
-
-
-@contextmanager
-def reading(subscriber: Subscriber) -> Iterator[Heard]:
-    heard = Heard()
-    thread = threading.Thread(
-        target=subscriber.run,
-        args=[lambda envelope: heard.events.append((envelope.subject, envelope.type, subscriber.replay))],
-    )
-    thread.start()
-    try:
-        yield heard
-    finally:
-        subscriber.stop()
-        thread.join()
 
 
 @pytest.fixture

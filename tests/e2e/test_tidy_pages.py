@@ -7,18 +7,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    PHONE,
-    base,
-    browser,
-    fill_in,
-    press,
-    sign_in_unseen,
-    visiting,
-    words_of,
-)
-from tests.e2e.test_registering import new_number
+from tests.accessibility import PHONE
 from tests.processes import wait_until
+from tests.support.e2e.pages import base, browser, fill_in, press, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.registration import new_number
 from tests.variants import ways, ways_without_scripts
 
 pytestmark = pytest.mark.slow

@@ -8,16 +8,11 @@ import pytest
 from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
+from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
-from tests.e2e.test_pages import (
-    PHONE,
-    base,  # noqa: F401
-    browser,  # noqa: F401
-    open_signed_in,
-    visiting,
-)
 from tests.processes import wait_until
 from tests.sent_mails import mails
+from tests.support.e2e.pages import base, browser, open_signed_in, visiting  # noqa: F401
 from tests.variants import languages, ways_without_scripts
 
 pytestmark = pytest.mark.slow

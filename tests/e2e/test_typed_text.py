@@ -8,16 +8,7 @@ from playwright.sync_api import expect
 
 from cli.demo import ITEM
 from services.identity.demo import PARTICULARS
-from tests.e2e.test_pages import (  # noqa: F401 (two are fixtures)
-    base,
-    browser,
-    follow,
-    open_answers,
-    press,
-    say,
-    sign_in,
-    visiting,
-)
+from tests.support.e2e.pages import base, browser, follow, open_answers, press, say, sign_in, visiting  # noqa: F401 (two are fixtures)
 from tests.variants import with_scripts
 
 pytestmark = pytest.mark.slow

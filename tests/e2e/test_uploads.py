@@ -8,36 +8,20 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    expect_history,
-    follow,
-    open_signed_in,
-    press,
-    require_for_everybody,
-    say,
-    visiting,
-)
+from tests.accessibility import require_for_everybody
 from tests.processes import wait_until
+from tests.support.e2e.filing import ITEM, draft
+from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, say, visiting  # noqa: F401 - fixtures
 from tests.unit.files import PDF
 from tests.variants import languages, long, with_scripts
 
-ITEM = "residence-permit"
+__all__ = ("draft",)
+
 LARGE = PDF[:-6] + b" " * (5 * 2**20) + PDF[-6:]
 """The content of a PDF that is so large that the browser sends it in three pieces."""
 BOX = "#document-ground-proof"
 CHOOSE = "input[type=file]:not([capture])"
 """The selector of the field for choosing a file. The field for the phone's camera does not match."""
-
-
-@pytest.fixture
-def draft(people):
-    """Make a draft, and yield its address. It is deleted after the test."""
-    citizen = people.sign_in("citizen")
-    made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": {}}).raise_for_status().json()["id"]
-    yield f"/drafts/{made}"
-    citizen.delete(f"/api/v1/drafts/{made}")
 
 
 @contextmanager

@@ -13,9 +13,9 @@ import pytest
 
 from onehall.local.platform import Platform
 from services.identity.demo_logins import ZHELIBAN, logins
-from tests.e2e.test_codes import _subjects as subjects_of_mails
-from tests.e2e.test_codes import _texts as texts_to
 from tests.processes import wait_until
+from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
+from tests.support.e2e.sent_messages import sent_texts as texts_to
 
 pytestmark = pytest.mark.slow
 

@@ -16,8 +16,9 @@ from playwright.sync_api import Browser, Page, expect
 
 from onehall.local.platform import Platform
 from services.identity.demo_logins import WECOM, ZHELIBAN, logins
-from tests.e2e.test_pages import PHONE, QUICK, base, browser, speak
+from tests.accessibility import PHONE
 from tests.processes import wait_until
+from tests.support.e2e.pages import QUICK, base, browser, speak
 
 __all__ = ("base", "browser")
 

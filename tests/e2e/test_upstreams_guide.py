@@ -10,7 +10,6 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime
-from pathlib import Path
 from typing import Any
 
 import httpx2
@@ -35,10 +34,11 @@ from tests.node import MODULES
 from tests.other_logins import SECRET, free_issuer, new_person
 from tests.people import APP
 from tests.processes import SLOW
+from tests.support.repository import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_retry]
 
-GUIDE = (Path(__file__).parents[2] / "docs/upstreams.md").read_text()
+GUIDE = (ROOT / "docs/upstreams.md").read_text()
 NAME, EXAMPLE = "province", "https://login.province.example"
 
 _GIVE_PASSWORD = """

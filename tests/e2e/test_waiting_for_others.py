@@ -27,8 +27,8 @@ from onehall.local.programs import Program
 from services.identity.notices.registers import MOST
 from tests.chaos.faults import frozen, in_place_of, programs_of
 from tests.id_numbers import new_id_number
-from tests.integration.test_upstream_questions import Login
 from tests.processes import wait_until
+from tests.support.identity.external_login_process import Login
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

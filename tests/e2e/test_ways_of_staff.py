@@ -7,15 +7,11 @@ import pytest
 from playwright.sync_api import expect
 
 from services.identity.demo import PARTICULARS
+from tests.accessibility import require_for_everybody
 from tests.counted_ways import CountedWay
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    require_for_everybody,
-    words_of,
-)
-from tests.e2e.test_worklist import officers, working  # noqa: F401 - a fixture
 from tests.page_client import browsing
+from tests.support.e2e.pages import base, browser, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.worklist import officers, working  # noqa: F401 - a fixture
 from tests.variants import ways, ways_without_scripts
 
 pytestmark = pytest.mark.slow

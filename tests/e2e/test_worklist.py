@@ -1,44 +1,16 @@
 """Officers at the worklist: each gets another case next, and keys lead from row to row."""
 
 import re
-import sys
-import uuid
-from contextlib import contextmanager
 
 import pytest
 from playwright.sync_api import expect
 
-from cli.demo import PASSWORD
-from tests.command_line import run_command, standard_input
-from tests.e2e.test_pages import (  # noqa: F401 - fixtures
-    base,
-    browser,
-    follow,
-    sign_in_unseen,
-    visiting,
-)
+from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.worklist import officers, working
+
+__all__ = ("officers",)
 
 pytestmark = pytest.mark.slow
-
-
-@contextmanager
-def working(browser, base, username, language="en", **options):  # noqa: F811
-    with visiting(browser, base, language, **options) as page:
-        sign_in_unseen(page, username)
-        page.goto("/work")
-        yield page
-
-
-@pytest.fixture(scope="module")
-def officers(platform):
-    """The user names of three new officers. They work in the department that decides the cases which `people` file."""
-    names = [f"{name}-{uuid.uuid4().hex[:8]}" for name in ("sick", "first", "second")]
-    with pytest.MonkeyPatch.context() as patch:
-        for name in names:
-            patch.setattr(sys, "stdin", standard_input(f"{PASSWORD}\n"))
-            role = ("--role", "officer", "--department", "civil-affairs")
-            run_command(platform.environment, "user", "add", name, "--password-stdin", *role)
-    return names
 
 
 def name_of(page):

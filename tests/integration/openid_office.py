@@ -17,9 +17,9 @@ from services.identity.upstreams.base import Person
 from services.identity.upstreams.kinds.known import KINDS
 from tests.command_line import call_command
 from tests.integration.identity_driver import BASE, COOKIE_KEY, Driver, claims_of
-from tests.integration.test_identity_offices import Office
-from tests.integration.test_identity_upstreams import LABEL
 from tests.json_server import JsonServer
+from tests.support.identity.external_login import LABEL
+from tests.support.identity.offices import Office
 
 KEY = ECKey.generate_key("P-256", {"kid": "one"})
 SETTINGS = {

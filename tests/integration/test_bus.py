@@ -21,12 +21,10 @@ from onehall.local import health
 from onehall.local.environment import broker_account
 from tests.processes import SLOW, running, wait_until
 from tests.read_only import new_sessions_read_only
+from tests.support.rating.queues import DELAYS, QUEUE
 
 pytestmark = pytest.mark.no_retry
 
-# the same settings as in the service of these tests
-DELAYS = (0.1, 0.2)
-QUEUE = replace(topology.service_queue("rating", "cases"), retry_delays=DELAYS)
 ANSWERS = replace(topology.service_queue("rating", topology.ANSWERS), retry_delays=DELAYS, most_bytes=100_000)
 MODULE = ["tests.integration.failing_answers"]
 

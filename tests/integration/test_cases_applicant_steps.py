@@ -18,8 +18,8 @@ from services.cases.lists import worklist
 from services.cases.overview import at_counter
 from services.cases.overview import queries as overview
 from services.cases.progress import queries as progress
-from tests.integration.test_cases_appointments import Visited
-from tests.integration.test_cases_second_officer import NOW, PERMIT
+from tests.support.cases.appointments import Visited
+from tests.support.cases.second_officer import NOW, PERMIT
 from tests.transactions import SHIPPED, transaction
 
 NAME = {"zh-Hans": "缴费", "zh-Hant": "繳費", "en": "Pay the fee"}

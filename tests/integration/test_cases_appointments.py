@@ -4,60 +4,13 @@ real PostgreSQL."""
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import text
 
-from chassis.schedule import Due
-from contracts.actors import SYSTEM
-from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases import commands
 from services.cases.appointments import commands as appointments
-from services.cases.progress import store as progress
-from services.cases.reminders import commands as reminders
-from tests.integration.test_cases_second_officer import CLERK, NOW, Office
+from tests.support.cases.appointments import VISIT, Visited
+from tests.support.cases.second_officer import CLERK, NOW
 
-VISIT = {"on": "2026-03-10", "time": "14:30", "place": "8 Renmin Road", "who": "Ms Li"}
 LATER = VISIT | {"on": "2026-03-12"}
-
-
-class Visited(Office):
-    """An office with an accepted case."""
-
-    def __init__(self, database):
-        super().__init__(database)
-        self.number = self.file()
-        self.act("accept", CLERK)
-
-    def act(self, action, actor=None, at=NOW, **more):
-        self.do(actor or self.approver, commands.act_on_case, self.number, action, at=at, **more)
-
-    def arrange(self, appointment=VISIT, reason="inspection", actor=None, **more):
-        self.do(actor or self.approver, appointments.arrange, self.number, reason, appointment, at=NOW, **more)
-
-    def call_off(self, **more):
-        self.do(self.approver, appointments.call_off, self.number, at=NOW, **more)
-
-    def case(self, at=NOW):
-        return self.file_of(self.number, self.citizen, at=at)
-
-    def told(self, kind="case.%"):
-        found = text("SELECT body FROM outbox WHERE routing_key LIKE :kind AND body LIKE :number ORDER BY id")
-        with self.database.transaction() as session:
-            bodies = session.execute(found, {"kind": kind, "number": f"%{self.number}%"}).scalars()
-            return [each.data for each in map(Envelope.from_json, bodies)]
-
-    def standing(self):
-        with self.database.transaction() as session:
-            return progress.list_appointments(session, [self.number]).get(self.number)
-
-    def planned(self):
-        found = text("SELECT due_at FROM schedule WHERE name = 'remind-appointment' AND key = :number")
-        with self.database.transaction() as session:
-            return session.execute(found, {"number": self.number}).scalar_one_or_none()
-
-    def remind(self, days):
-        self.do(SYSTEM, reminders.remind_of_appointment, Due(self.number, NOW, {}), at=NOW + timedelta(days=days))
-        return [each.until for each in self.told("reminder.appointment%")]
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from services.cases.progress.views import missing_names
 from services.cases.reminders.commands import remind_of_unsent
 from services.cases.store import load_case
 from services.cases.work.allowing import ANY_VERSION
-from tests.integration.test_cases_attachments import CATALOGUE, EXAMPLE, OFFICER, Hall
+from tests.support.cases.attachments import CATALOGUE, EXAMPLE, OFFICER, Hall
 from tests.transactions import transaction
 from tests.unit.files import PDF, picture
 

@@ -14,8 +14,8 @@ from services.cases import store
 from services.cases.attachments import beginning, commands
 from services.cases.handling import staff
 from services.cases.officials.commands import hand_in_for_official
-from tests.integration.test_cases_attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
 from tests.processes import wait_until
+from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
 from tests.unit.files import PDF
 from tests.unit.gateway_fakes import bearer
 

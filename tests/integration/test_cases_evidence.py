@@ -5,122 +5,29 @@ import copy
 import uuid
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from functools import partial
 
 import pytest
 from sqlalchemy import text
 
-from chassis import calendar_revisions, schedule
+from chassis import calendar_revisions
 from chassis.calendars import Everywhere
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import consenting, deciding, queries, store
+from services.cases.evidence import queries, store
 from services.cases.evidence.case import LIMIT
 from services.cases.results import store as results
 from tests.calendars import WithDayOff
 from tests.seals import RESULTS
+from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, HANDLER, NOW, SOURCE, Hall
 from tests.transactions import ID_NUMBER, transaction
 
-CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-HANDLER = Actor(subject="olive", client="web", roles=("officer",), department="market-regulation")
-SOURCE = Actor(subject="dept-civil-affairs", client="dept-civil-affairs", department="civil-affairs", scopes=("cases",))
 ELSEWHERE = Actor(subject="dept-health", client="dept-health", department="health", scopes=("cases",))
-DOCUMENT = "residence-permit"
-FIELDS = {"full_name": "刘建国", "current_address": "春熙路 1 号"}
-
-
-class Hall:
-    """The people of these tests: a citizen who opens a business, the department that decides about it, and the
-    department that has the citizen's permit."""
-
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def file(self, item="sole-trader", form=None):
-        filled = form or dict(CATALOGUE.get(item).description["example"])
-        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(item, filled))
-        with self.database.transaction() as session:
-            return commands.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
-
-    def act(self, number, action, actor, **asked):
-        with self.database.transaction() as session:
-            return commands.act_on_case(transaction(session, actor, NOW), number, action, note="so", **asked)
-
-    def consent(self, number, document=DOCUMENT, actor=None, at=NOW, id_number=ID_NUMBER):
-        with self.database.transaction() as session:
-            tx = transaction(session, actor or self.citizen, at, CATALOGUE, id_number)
-            return consenting.consent(tx, number, document)
-
-    def consent_with_filing(self, number, id_number=ID_NUMBER, at=NOW):
-        with self.database.transaction() as session:
-            consenting.consent_with_filing(
-                transaction(session, self.citizen, at, id_number=id_number), number, [DOCUMENT, DOCUMENT]
-            )
-
-    def decide(self, number, action, at=NOW):
-        with self.database.transaction() as session:
-            return deciding.decide(transaction(session, self.citizen, at), number, DOCUMENT, action)
-
-    def answer(self, known, number, result="provided", actor=SOURCE, at=NOW, **more):
-        said = {"number": number, "result": result} | more
-        if result == "provided" and "fields" not in more:
-            said["fields"] = FIELDS
-        with self.database.transaction() as session:
-            return evidence.answer(transaction(session, actor, at), known, said)
-
-    def seen(self, number, actor=None):
-        with self.database.transaction() as session:
-            [only] = queries.list_of_case(transaction(session, actor or self.citizen), number)
-        return only
-
-    def requests(self, actor=SOURCE):
-        found, cursor = [], None
-        with self.database.transaction() as session:
-            while True:
-                page = queries.list_requests(transaction(session, actor), cursor, 5)
-                found, cursor = found + page["items"], page["next"]
-                if cursor is None:
-                    return found
-
-    def request(self, known, actor=SOURCE):
-        with self.database.transaction() as session:
-            return queries.get_request(transaction(session, actor, NOW), known)
-
-    def pass_time(self, at):
-        """Run everything that is scheduled for cases up to the time `at`, as the service does. So time limits that end
-        before then pass."""
-        handler = partial(self._pass_limit, at)
-        while schedule.run_due(self.database, "cases", LIMIT, handler, at) == schedule.BATCH:
-            pass
-
-    def _pass_limit(self, at, session, due):
-        evidence.pass_limit(transaction(session, now=at), due)
-
-    def told(self, subject):
-        """Return the events about a subject. Each is a tuple: its type, the department in its routing key, and its
-        number."""
-        query = text("SELECT routing_key, sequence FROM outbox WHERE subject = :subject ORDER BY id")
-        with self.database.transaction() as session:
-            rows = session.execute(query, {"subject": subject}).all()
-        return [(".".join(key.split(".")[:2]), key.split(".")[2], sequence) for key, sequence in rows]
-
-    def looks(self, number):
-        query = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :number")
-        with self.database.transaction() as session:
-            return [row.body for row in session.execute(query, {"number": f"%{number}%"})]
-
-    def asked(self):
-        number = self.file()
-        return number, self.consent(number)["id"]
 
 
 @pytest.fixture
@@ -150,8 +57,9 @@ def test_nobody_has_a_paper_fetched_that_is_found_by_nothing_of_theirs(hall, mon
     description = copy.deepcopy(CATALOGUE.get("sole-trader").description)
     permit = next(each for each in description["documents"] if each["code"] == DOCUMENT)
     permit["keys"] = {"full_name": "operator_name", "holder_id_number": "id_number"}
-    monkeypatch.setitem(
-        globals(), "CATALOGUE", Catalogue([ServiceItem(description), CATALOGUE.get("residence-permit")])
+    monkeypatch.setattr(
+        "tests.support.cases.evidence.CATALOGUE",
+        Catalogue([ServiceItem(description), CATALOGUE.get("residence-permit")]),
     )
     number = hall.file()
     with pytest.raises(InvalidInput) as refused:

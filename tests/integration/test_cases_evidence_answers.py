@@ -13,8 +13,8 @@ from contracts.events import EvidenceAnswered
 from departments.answers import sealed
 from services.cases.evidence import bus_answers, metrics
 from services.cases.evidence.answer_keys import AnswerKeys
-from tests.integration.test_cases_evidence import CATALOGUE, DOCUMENT, FIELDS, NOW, Hall
 from tests.seals import KEY
+from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, NOW, Hall
 from tests.transactions import transaction
 
 ANSWER_KEYS = AnswerKeys(KEY)

@@ -19,16 +19,7 @@ from services.cases.evidence import queries
 from services.cases.joint import commands as joint_commands
 from services.cases.registries.adapter import Answer, Result
 from services.cases.registries.delivering import deliver
-from tests.integration.test_cases_registries import (  # noqa: F401 - fixtures
-    DOCUMENT,
-    EXAMPLE,
-    ITEM,
-    MOTHER,
-    OFFICER,
-    PROGRAM,
-    hall,
-    local_registers,
-)
+from tests.support.cases.registries import DOCUMENT, EXAMPLE, ITEM, MOTHER, OFFICER, PROGRAM, hall, local_registers  # noqa: F401 - fixtures
 from tests.transactions import opened
 
 KEYS = {"birth_certificate_number": "Z510000001", "mother_id_number": MOTHER}

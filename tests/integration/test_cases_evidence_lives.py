@@ -19,22 +19,9 @@ from services.cases.evidence import queries as evidence_queries
 from services.cases.evidence.releasing import release_uncovered
 from services.cases.work import states
 from services.cases.work.allowing import ANY_VERSION
-from tests.integration.test_cases_evidence_of_former_answers import (
-    BROTHER,
-    CATALOGUE,
-    CLERK,
-    ELDER,
-    NOW,
-    OFFICERS,
-    POLICE,
-    REGISTER,
-    REGISTRATION,
-    SISTER,
-    SOURCE,
-    YOUNGER,
-    Family,
-)
-from tests.integration.test_cases_evidence_of_former_answers import DOCUMENT as CERTIFICATE
+from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
+from tests.support.cases.shared_evidence import CATALOGUE, NOW, OFFICERS, REGISTRATION, SOURCE
+from tests.support.cases.shared_evidence import DOCUMENT as CERTIFICATE
 from tests.transactions import opened, transaction
 
 pytestmark = pytest.mark.slow

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.evidence import domain, store
-from tests.integration.test_cases_evidence import FIELDS, HANDLER, NOW, Hall
 from tests.seals import SEALS
+from tests.support.cases.evidence import FIELDS, HANDLER, NOW, Hall
 
 pytestmark = pytest.mark.slow
 

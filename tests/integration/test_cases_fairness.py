@@ -8,7 +8,7 @@ from sqlalchemy import text
 from services.cases.commands import act_on_case
 from services.cases.fairness import store
 from services.cases.store import load_case
-from tests.integration.test_cases_statistics import NOW, Office
+from tests.support.cases.statistics import NOW, Office
 from tests.transactions import transaction
 
 PRESENT = (NOW + timedelta(days=40)).date().replace(day=1)

@@ -6,7 +6,7 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -19,9 +19,6 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, ItemIsJoint, NotFound, NotPermitted
 from services.cases import commands, own_data, queries, seals
 from services.cases.application import Application
-from services.cases.attachments import commands as attachments
-from services.cases.attachments.beginning import begin_attachment
-from services.cases.catalogue.files import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.evidence import offering
@@ -34,18 +31,10 @@ from services.cases.results.commands import revoke_result
 from services.cases.sources import agreeing
 from services.cases.sources.agreements import Terms
 from tests.processes import SLOW, wait_until
+from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.transactions import opened, transaction
 
-CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 FILES = Seal("A" * 43, seals.FILES)
-GOOD = {"media_type": "application/pdf", "sha256": "00" * 32}
-REGISTRATION, INSURANCE, CARD = "birth-registration", "newborn-insurance", "newborn-social-card"
-OFFICERS = {
-    "civil-affairs": Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs"),
-    "medical-insurance": Actor(subject="eve", client="web", roles=("officer",), department="medical-insurance"),
-    "human-resources": Actor(subject="fay", client="web", roles=("officer",), department="human-resources"),
-}
 TOLD = """
     SELECT count(*) FROM outbox o JOIN cases c ON c.number = o.subject
     WHERE c.joint = :number AND o.routing_key LIKE 'case.submitted.%' AND o.body LIKE '%"joint":"' || :number || '"%'
@@ -60,86 +49,6 @@ def citizen():
 @pytest.fixture
 def birth(cases_database, citizen):
     return Birth(cases_database, citizen)
-
-
-class Birth:
-    """A joint case that a citizen files after a birth. Its methods also act for the departments that work on its
-    parts."""
-
-    catalogue = CATALOGUE
-
-    def __init__(self, database, citizen):
-        self.database, self.citizen = database, citizen
-        self.number = None
-
-    def file(self, key=None, actor=None, account=None, **answers):
-        form = dict(self.catalogue.get("birth").description["example"]) | answers
-        form = {name: value for name, value in form.items() if value is not None}
-        wanted = filing.prepare(self.catalogue, actor or self.citizen, Application("birth", form, key))
-        with self.database.transaction() as session:
-            tx = transaction(session, catalogue=self.catalogue, now=NOW, account=account)
-            filed = joint_commands.submit_joint_case(tx, wanted)
-        self.number = filed["number"]
-        return filed
-
-    def read(self, actor=None):
-        with self.database.transaction() as session:
-            return joint_queries.get_joint_case(
-                transaction(session, actor or self.citizen, catalogue=self.catalogue), self.number
-            )
-
-    def parts(self):
-        return {part["item"]: part for part in self.read()["parts"]}
-
-    def states(self):
-        return {item: part["state"] for item, part in self.parts().items()}
-
-    def act(self, item, action, actor=None, **asked):
-        part = self.parts()[item]
-        officer = actor or OFFICERS[part["department"]]
-        with self.database.transaction() as session:
-            commands.act_on_case(
-                transaction(session, officer, catalogue=self.catalogue, now=NOW),
-                part["number"],
-                action,
-                note="because",
-                **asked,
-            )
-
-    def decide(self, item, action="approve"):
-        self.act(item, "accept")
-        self.act(item, action)
-
-    def whole(self, action, part=None, form=None, actor=None):
-        with self.database.transaction() as session:
-            return joint_commands.act_on_joint_case(
-                transaction(session, actor or self.citizen, catalogue=self.catalogue, now=NOW),
-                self.number,
-                action,
-                part=part,
-                form=form,
-            )
-
-    def add(self, target, document, *, actor=None, length=1000):
-        """Hand in a good file, and return its id."""
-        by = actor or self.citizen
-        with self.database.transaction() as session:
-            begun = begin_attachment(
-                transaction(session, by, catalogue=self.catalogue, now=NOW), target, document, f"{document}.pdf", length
-            )
-            attachments.receive_part(
-                transaction(session, by, catalogue=self.catalogue, now=NOW),
-                begun["id"],
-                0,
-                f"{0:012}-{0:016x}",
-                length,
-                outcome=GOOD,
-            )
-        return begun["id"]
-
-    def count(self, query):
-        with self.database.transaction() as session:
-            return session.execute(text(query), {"number": self.number}).scalar_one()
 
 
 def test_one_form_files_what_waits_for_nothing_and_asks_everything_once(birth):

@@ -21,7 +21,7 @@ from services.cases.documents import queries
 from services.cases.drafts import commands as drafts
 from services.cases.joint import commands as joint_commands
 from services.cases.joint import filing
-from tests.integration.test_cases_joint import CARD, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
+from tests.support.cases.joint import CARD, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.transactions import opened
 
 CARDS, REGISTER = "parents-identity-cards", "household-register"

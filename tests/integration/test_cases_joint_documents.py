@@ -18,8 +18,8 @@ from services.cases.drafts import queries as draft_queries
 from services.cases.joint import commands as joint_commands
 from services.cases.joint import filing
 from services.cases.joint import queries as joint_queries
-from tests.integration.test_cases_attachments import Hall
-from tests.integration.test_cases_joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
+from tests.support.cases.attachments import Hall
+from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.transactions import transaction
 from tests.unit.files import PDF
 from tests.unit.gateway_fakes import bearer

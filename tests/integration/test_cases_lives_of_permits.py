@@ -17,7 +17,7 @@ from services.cases.declarations import checking
 from services.cases.declarations import store as declarations
 from services.cases.results import commands as results
 from services.cases.results import store
-from tests.integration.test_cases_successions import SUPERVISOR, Holder, at
+from tests.support.cases.certificate_succession import SUPERVISOR, Holder, at
 from tests.transactions import SHIPPED, opened, transaction
 
 pytestmark = pytest.mark.slow

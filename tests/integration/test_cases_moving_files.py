@@ -11,13 +11,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermit
 from services.cases import commands as case_commands
 from services.cases import queries
 from services.cases.attachments import moving
-from tests.integration.test_cases_attachments import (  # noqa: F401 - fixtures
-    ENTRYPOINTS,
-    OFFICER,
-    OTHER_OFFICER,
-    Hall,
-    hall,
-)
+from tests.support.cases.attachments import ENTRYPOINTS, OFFICER, OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures
 from tests.unit.files import PDF, picture
 
 OUTCOME = {"media_type": "application/pdf", "sha256": "00" * 32}

@@ -16,7 +16,7 @@ from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
 from services.cases.opinions import commands as opinions
 from services.cases.opinions import queries as opinion_queries
-from tests.integration.test_cases_second_officer import CLERK, NOW, Office
+from tests.support.cases.second_officer import CLERK, NOW, Office
 
 UNTIL = "2026-03-03"
 OTHERS = "market-regulation"

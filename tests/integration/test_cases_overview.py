@@ -37,9 +37,6 @@ FETCHED = """
         :applicant, 'residence-permit', 'provided', 1, 1, false, '')
 """
 
-COUNTED = {"list_by_state", "list_declined_offers"}
-"""The lists whose SQL statements are counted in this file (`test_lists_cost` has the others)."""
-
 
 class Person:
     """A citizen with cases. Its methods also act for the departments that work on them."""

@@ -6,14 +6,7 @@ from __future__ import annotations
 import pytest
 
 from contracts.errors import ActionNotAllowed, CaseChanged
-from tests.integration.test_cases_work import (  # noqa: F401 - fixtures
-    CATALOGUE,
-    CLERK,
-    OFFICER,
-    citizen,
-    nothing_due,
-    work,
-)
+from tests.support.cases.workflow import CATALOGUE, CLERK, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
 FORM = dict(CATALOGUE.get("elderly-card").description["example"])
 OTHER = FORM | {"address": "四川省广安市广安区南街6号"}

@@ -38,8 +38,8 @@ from services.cases.work import acting
 from services.identity.demo import DEPARTMENTS
 from tests.described import Description
 from tests.id_numbers import new_id_number
-from tests.integration.test_api_description import Calls, Person, api_document
 from tests.statements import counting
+from tests.support.gateway.openapi_calls import Calls, Person, api_document
 from tests.transactions import opened
 from tests.unit.files import picture
 from tests.unit.gateway_fakes import make_door

@@ -1,9 +1,8 @@
 """What an applicant has is taken back by two officers, or by the supervisor: over a real PostgreSQL. One exception is
 for somebody who has just approved by mistake."""
 
-import uuid
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import text
@@ -11,7 +10,6 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
-from services.cases.application import Application
 from services.cases.declarations import checking
 from services.cases.lists import worklist
 from services.cases.results import commands as results
@@ -21,53 +19,8 @@ from services.cases.results.limits import ResultKeys
 from services.cases.results.newer import get_newer
 from services.cases.taking_back import commands as taking_back
 from tests.seals import KEY, SEALS
-from tests.transactions import SHIPPED, transaction
-
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
-LATER = NOW + timedelta(minutes=11)
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
-PERMIT = "residence-permit"
-
-
-class Office:
-    """A department whose officers decide the cases of one citizen."""
-
-    def __init__(self, database, department="civil-affairs"):
-        self.database, self.department = database, department
-        self.citizen = Actor(str(uuid.uuid4()), "web", acr=3)
-        self.approver, self.colleague, self.third = (self.officer() for _ in range(3))
-        self.supervisor = self.officer("supervisor")
-
-    def officer(self, *more, department=None):
-        return Actor(str(uuid.uuid4()), "web", roles=("officer", *more), department=department or self.department)
-
-    def do(self, actor, command, *arguments, at=LATER, **more):
-        with self.database.transaction() as session:
-            return command(transaction(session, actor, at), *arguments, **more)
-
-    def file(self, item=PERMIT, declares=()):
-        form = SHIPPED.get(item).description["example"]
-        filing = commands.prepare_filing(SHIPPED, self.citizen, Application(item, form, declarations=declares))
-        return self.do(self.citizen, commands.submit_case, filing, at=NOW)["number"]
-
-    def approve(self, item=PERMIT, at=NOW, **more):
-        number = self.file(item, **more)
-        self.do(CLERK, commands.act_on_case, number, "accept", at=at)
-        self.do(self.approver, commands.act_on_case, number, "approve", at=at)
-        return number
-
-    def download(self, number, at=LATER):
-        printed = self.do(self.citizen, results.download_result, ResultKeys(KEY), number, "en", None, at=at)
-        self.do(self.citizen, results.note_download, number, "en", "d" * 64, printed["result"], at=at)
-
-    def status(self, number):
-        return self.do(self.citizen, result_queries.get_result, number, None)["status"]
-
-    def file_of(self, number, actor, at=LATER):
-        return self.do(actor, queries.get_case_file, number, at=at)
-
-    def request_of(self, number, actor):
-        return self.file_of(number, actor)["second_officer"]["request"]
+from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
+from tests.transactions import SHIPPED
 
 
 @pytest.fixture

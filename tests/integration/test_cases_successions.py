@@ -1,6 +1,5 @@
 """Certificates that replace each other, over a real PostgreSQL: which of them is valid, and until when."""
 
-import uuid
 from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
@@ -11,62 +10,19 @@ from sqlalchemy import text
 from cli import officers
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput
-from services.cases import commands
-from services.cases.application import Application
 from services.cases.progress import queries as progress
 from services.cases.results import commands as results
 from services.cases.results import joining, queries
 from services.cases.results.limits import ResultKeys
 from services.cases.results.newer import get_newer
 from tests.seals import KEY
-from tests.transactions import SHIPPED, opened
+from tests.support.cases.certificate_succession import CLERK, SUPERVISOR, Holder, at
+from tests.transactions import opened
 
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-SUPERVISOR = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")
 FIRST, ENDS = date(2026, 3, 31), date(2027, 3, 31)
 """The day of the first permit, and its last day."""
 IN_TIME = date(2027, 3, 1)
 """The first day on which it may be renewed."""
-
-
-def at(day, hour=2):
-    return datetime(day.year, day.month, day.day, hour, tzinfo=UTC)
-
-
-class Holder:
-    """A citizen who holds residence permits. The methods also act for staff."""
-
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def file(self, day, declarations=(), **answers):
-        form = SHIPPED.get("residence-permit").description["example"] | answers
-        application = Application("residence-permit", form, declarations=declarations)
-        filing = commands.prepare_filing(SHIPPED, self.citizen, application)
-        with opened(self.database, now=at(day)) as tx:
-            number = commands.submit_case(tx, filing)["number"]
-        self.act(number, "accept", day, CLERK)
-        return number
-
-    def act(self, number, action, day, actor=SUPERVISOR, **details):
-        with opened(self.database, actor=actor, now=at(day, 3)) as tx:
-            commands.act_on_case(tx, number, action, note="because", versions="*", details=details or None)
-
-    def granted(self, day, **answers):
-        number = self.file(day, **answers)
-        self.act(number, "approve", day)
-        return number
-
-    def revoke(self, number, day, reason="error"):
-        with opened(self.database, actor=SUPERVISOR, now=at(day, 4)) as tx:
-            results.revoke_result(tx, number, reason, "because")
-
-    def valid(self, day):
-        """Return the case and the last day of each valid certificate."""
-        with opened(self.database) as tx:
-            held = queries.certificates_of(tx, self.citizen.subject, "residence-permit-card", at(day, 5))
-        return [(result.number, result.valid_until) for result, _ in held]
 
 
 @pytest.fixture

@@ -18,7 +18,6 @@ from tests.statements import counting
 from tests.transactions import SHIPPED, opened
 
 ITEM = "elderly-card"
-COUNTED = {"list_standard_texts"}
 EN = {"en": {"title": "Lease", "text": "Please hand in the lease."}}
 BOTH = EN | {"zh-Hans": {"title": "租房合同", "text": "请补交租房合同。"}}
 

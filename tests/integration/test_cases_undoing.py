@@ -8,15 +8,7 @@ import pytest
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases import queries
 from services.cases.undoing import commands as undoing
-from tests.integration.test_cases_work import (  # noqa: F401 - fixtures
-    CLERK,
-    FOREIGNER,
-    NOW,
-    OFFICER,
-    citizen,
-    nothing_due,
-    work,
-)
+from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 from tests.transactions import transaction
 
 PAPER = "identity"

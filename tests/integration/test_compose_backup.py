@@ -21,11 +21,12 @@ import pytest
 
 from onehall.local import database
 from onehall.local.platform import Platform
+from tests.support.repository import ROOT
 
 pytestmark = pytest.mark.slow
 
-SCRIPTS = Path(__file__).parents[2] / "deploy" / "compose"
-STAND_IN = Path(__file__).with_name("docker_stand_in.py")
+SCRIPTS = ROOT / "deploy" / "compose"
+STAND_IN = ROOT / "tests/integration/docker_stand_in.py"
 
 
 @pytest.fixture

@@ -22,8 +22,8 @@ from tests.former_databases import stored_before
 from tests.nights import NIGHT, pass_night
 from tests.processes import SLOW, wait_until
 from tests.rating_transactions import rating_transaction
+from tests.support.rating.clock import NOW
 
-NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 NAMES = re.compile(r"(?<!:):([a-z_]+)")
 SERVE = (
     """

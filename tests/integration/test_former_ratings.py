@@ -5,8 +5,8 @@ from sqlalchemy import text
 
 from chassis.migrate import migrate
 from tests.former_databases import stored_before
-from tests.integration.test_former_anonymity import NOW
 from tests.nights import NIGHT, pass_night
+from tests.support.rating.clock import NOW
 
 LONG = ("𠮷'; -- \\ \" \t\n" * 80)[:1_000]
 """As long as a comment may be, with letters beyond the first 65,536 of Unicode and with what has a meaning in SQL."""

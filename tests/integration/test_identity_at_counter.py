@@ -34,6 +34,7 @@ from services.identity.signing_in.browser import Browser
 from services.identity.signing_in.tries import limit_sign_in
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import race
+from tests.support.identity.counter import join, say
 
 NAME = "陈秀英"
 NEW = "blauer Regenschirm am Montag"
@@ -264,17 +265,6 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
     assert assisted.begin_at_counter(driver.as_call(clerk), ward)["code"], (
         "after the end of the guardianship, the person signs in alone"
     )
-
-
-def join(driver, clerk, account, number):
-    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number)
-
-
-def say(driver, account, number):
-    """Save an ID number for the account that nobody has checked. This is how it is saved if people type it when they
-    register."""
-    with driver.database.transaction() as session:
-        store.save(session, driver.vault, account.subject, Particulars(id_number=number))
 
 
 def test_what_was_done_at_the_counter_comes_to_the_account_that_the_person_made_later(driver, clerk, opened):

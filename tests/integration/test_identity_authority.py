@@ -16,7 +16,7 @@ from services.identity.presence.store import is_served
 from services.identity.web_sessions import visits
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import claims_of
-from tests.integration.test_identity_exchange import citizen, clerk, presence  # noqa: F401 (fixtures)
+from tests.support.identity.token_exchange import citizen, clerk, presence  # noqa: F401 (fixtures)
 
 NAME = "陈秀英"
 

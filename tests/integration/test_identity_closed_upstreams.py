@@ -14,8 +14,8 @@ from services.identity.factors import store as factors
 from services.identity.factors import ways_in
 from services.identity.upstreams import buttons, commands, store
 from services.identity.upstreams.kinds.known import KINDS
-from tests.integration.test_identity_not_me import give_mandate
-from tests.integration.test_identity_upstreams import LABEL, SETTINGS, remove, upstream
+from tests.support.identity.account_takeover import give_mandate
+from tests.support.identity.external_login import LABEL, SETTINGS, remove, upstream
 
 __all__ = ("upstream",)
 

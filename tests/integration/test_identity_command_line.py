@@ -22,28 +22,13 @@ from services.identity.recovery import finishing
 from services.identity.sealing import Seal, is_secret
 from services.identity.signing_in import by_password
 from services.identity.signing_in.browser import Browser
-from tests.command_line import call_command, open_pipe, standard_input
+from tests.command_line import open_pipe, standard_input
 from tests.integration.identity_driver import BASE, CLIENT_KEY, COOKIE_KEY, Driver
+from tests.support.identity.commands import run
+
+__all__ = ("run",)
 
 ADD = ("client", "add", "rp-x", "--redirect-uri", "https://rp.example/cb")
-
-
-@pytest.fixture
-def run(identity_database_url):
-    """A function that runs `onehall`, and returns its exit code, output and errors."""
-    environment = {
-        "ONEHALL_ENVIRONMENT": "local",
-        "ONEHALL_BASE_URL": BASE,
-        "ONEHALL_IDENTITY_DATABASE_URL": identity_database_url,
-        "ONEHALL_NOTIFY_CLIENT_SECRET": "notify-secret",
-        "ONEHALL_COOKIE_KEY": COOKIE_KEY,
-    }
-
-    def run(*arguments, **more):
-        environment.update({f"ONEHALL_{name.upper()}": value for name, value in more.items()})
-        return call_command(environment, *arguments)
-
-    return run
 
 
 @pytest.fixture

@@ -4,7 +4,6 @@ it says."""
 from __future__ import annotations
 
 import json
-from pathlib import Path
 
 import pytest
 
@@ -18,9 +17,10 @@ from services.identity.sessions import commands as sessions
 from services.identity.sessions.tables import logout_notices
 from tests.integration import identity_driver
 from tests.integration.identity_driver import BASE, SECRETS, basic, claims_of, header_of, returned
+from tests.support.repository import ROOT
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
-RELEASED = Path(__file__).parents[1] / "contract" / "released"
+RELEASED = ROOT / "tests/contract/released"
 ALGORITHMS = ("ES256", "RS256", "PS256", "HS256", "none")
 KNOWN = {
     "issuer",

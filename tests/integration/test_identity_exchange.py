@@ -22,35 +22,12 @@ from services.identity.oauth.tokens import family_of
 from services.identity.presence import commands as presence_commands
 from services.identity.presence import tables
 from services.identity.presence.domain import MOST_UNKNOWN, mask_name
-from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import claims_of, race
+from tests.support.identity.token_exchange import citizen, clerk, presence
+
+__all__ = ("citizen", "clerk", "presence")
 
 STRANGER = with_check_digit("11010118900101999")
-
-
-@pytest.fixture
-def citizen(driver):
-    """A citizen with a confirmed ID number. The driver has the number as `id_number`."""
-    citizen = driver.register()
-    number = new_id_number()
-    with driver.database.transaction() as transaction:
-        persons.save(transaction, driver.vault, citizen.subject, Particulars(id_number=number), driver.now)
-    driver.id_number = number
-    return citizen
-
-
-@pytest.fixture
-def clerk(driver, citizen):
-    """A clerk who is signed in at the hall with the driver's browser. `driver.token` is the clerk's access token."""
-    clerk = driver.register(roles=("clerk",))
-    driver.sign_in(clerk, "hall")
-    driver.token = driver.tokens("hall")["access_token"]
-    return clerk
-
-
-@pytest.fixture
-def presence(driver, clerk):
-    return driver.read_card(clerk, driver.id_number)["presence_token"]
 
 
 def refused(reply, error="invalid_request"):

@@ -20,9 +20,9 @@ from services.identity.sessions.domain import KIOSK_IDLE
 from services.identity.signing_in import at_kiosk
 from services.identity.web_sessions.commands import use_web_session
 from tests.integration.identity_driver import claims_of
-from tests.integration.test_identity_code_sign_in import Phone
-from tests.integration.test_identity_names import Citizen, new_phone
 from tests.statements import counting
+from tests.support.identity.citizens import Citizen, new_phone
+from tests.support.identity.otp import Phone
 
 
 class AtKiosk(Phone):

@@ -15,9 +15,9 @@ from services.identity.recovery import finishing
 from services.identity.security_notices.commands import note_change
 from services.identity.security_notices.queries import get_security_notices
 from services.identity.signing_in import second_step
-from tests.integration.test_identity_code_sign_in import NOTIFY, Phone
-from tests.integration.test_identity_names import Citizen
-from tests.integration.test_identity_recovery import NEW, Owner
+from tests.support.identity.citizens import Citizen
+from tests.support.identity.otp import NOTIFY, Phone
+from tests.support.identity.password_reset import NEW, Owner
 
 
 def choose(driver: Any, subject: str, locale: str, **actor: Any) -> None:

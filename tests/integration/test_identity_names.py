@@ -23,26 +23,7 @@ from services.identity.staff import queries
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD
 from tests.statements import counting
-
-
-def new_phone() -> str:
-    return f"+86136{secrets.randbelow(10**8):08}"
-
-
-class Citizen:
-    """A citizen with a user name, and with a confirmed ID number, phone number and email address. They can sign in with
-    each of them."""
-
-    def __init__(self, driver: Any, phone: str | None = None) -> None:
-        self.driver = driver
-        self.account = driver.register()
-        self.own = Particulars(new_id_number(), phone or new_phone(), f"Li.Lei.{secrets.token_hex(5)}@example.org")
-        with driver.database.transaction() as session:
-            persons.save(session, driver.vault, self.account.subject, self.own, driver.now)
-
-    @property
-    def names(self) -> list[str]:
-        return [self.account.username, *(value for _, value in self.own.items())]
+from tests.support.identity.citizens import Citizen, new_phone
 
 
 def sign_in(driver: Any, said: str, password: str = PASSWORD, device: str | None = None) -> dict[str, Any]:

@@ -7,7 +7,6 @@ import contextlib
 import secrets
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from datetime import timedelta
 from typing import Any
 
 import pyotp
@@ -17,7 +16,6 @@ from sqlalchemy import text
 from contracts.errors import SessionEnded, SignInRefused
 from services.identity import store as identity_store
 from services.identity.factors import enrolment, passkeys
-from services.identity.mandates import commands as mandates
 from services.identity.oauth import authorization, device_approval
 from services.identity.persons import address_change, closing
 from services.identity.recovery import refusing
@@ -27,12 +25,12 @@ from services.identity.signing_in import second_step
 from services.identity.signing_in.browser import Browser
 from tests.authenticators import Authenticator
 from tests.integration.identity_driver import PASSWORD, Driver
-from tests.integration.test_identity_names import new_phone
-from tests.integration.test_identity_second_factor import sent_code
 from tests.processes import SLOW, wait_until
+from tests.support.identity.account_takeover import WAITS_FOR_ME, Act, give_mandate, while_refused, within
+from tests.support.identity.citizens import new_phone
+from tests.support.identity.two_factor import sent_code
 
 HOST, ORIGIN = "hall.example", "https://hall.example"
-WAITS_FOR_ME = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
 LEFT = """
     SELECT 'factor' FROM totp_factors WHERE subject = :subject
     UNION ALL SELECT 'factor' FROM code_factors WHERE subject = :subject
@@ -45,25 +43,6 @@ LEFT = """
     UNION ALL SELECT 'chat' FROM endpoints WHERE subject = :subject
     UNION ALL SELECT 'sign-in' FROM pending_sign_ins WHERE subject = :subject
 """
-
-Act = Callable[[Any], object]
-"""Something that changes the account, in an open transaction."""
-
-
-def within(d: Driver, command: Callable[..., Any], *arguments: Any) -> Any:
-    with d.database.transaction() as session:
-        return command(d.tx(session), *arguments)
-
-
-def while_refused(d: Driver, act: Callable[[], Any]) -> Any:
-    """Return what `act` returns if it begins while the owner of the account answers "this was not me"."""
-    notice = within(d, note_change, d.account.subject, "new-device")
-    with ThreadPoolExecutor(1) as pool:
-        with d.database.transaction() as session:
-            refusing.refuse_own(d.tx(session), d.session or "", notice)
-            acting = pool.submit(act)
-            wait_until("it waits", lambda: session.execute(WAITS_FOR_ME).scalar_one())
-        return acting.result(SLOW)
 
 
 def refuse_during(d: Driver, act: Act) -> None:
@@ -89,11 +68,6 @@ def add_app(d: Driver) -> Act:
     offer = within(d, enrolment.begin_totp, d.session)
     code = pyotp.TOTP(offer["secret"]).at(d.now)
     return lambda session: enrolment.finish_totp(d.tx(session), d.session or "", offer["sealed"], code)
-
-
-def give_mandate(d: Driver) -> Act:
-    agent, until = d.register().username, f"{d.now + timedelta(days=9):%Y-%m-%d}"
-    return lambda session: mandates.grant(d.tx(session), agent, "elderly-card", None, until)
 
 
 def allow_client(d: Driver) -> Act:

@@ -20,7 +20,7 @@ from services.identity.upstreams import store
 from services.identity.upstreams.base import Person
 from tests.integration.identity_driver import PASSWORD
 from tests.integration.openid_office import command, provider
-from tests.integration.test_identity_offices import OFFICER, Office, office
+from tests.support.identity.offices import OFFICER, Office, office
 
 __all__ = ("command", "office", "provider")
 

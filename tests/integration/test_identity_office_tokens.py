@@ -18,7 +18,7 @@ from services.identity.staff import store as staff_store
 from services.identity.staff.office_rules import Rules
 from services.identity.staff.tables import office_posts
 from tests.integration.openid_office import OpenIdOffice, Staffer, command, provider
-from tests.integration.test_identity_offices import OFFICER
+from tests.support.identity.offices import OFFICER
 
 __all__ = ("command", "provider")
 

@@ -16,8 +16,8 @@ from services.identity.persons.cards import Card
 from services.identity.persons.registry import Outcome
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import race
-from tests.integration.test_identity_upstreams import Upstream, upstream  # noqa: F401 - a fixture
 from tests.statements import counting
+from tests.support.identity.external_login import Upstream, upstream  # noqa: F401 - a fixture
 
 NAME = "陈秀英"
 BANK = Actor("bank-files", "bank-files", organisation="city-bank")

@@ -5,11 +5,12 @@ import pytest
 from playwright.sync_api import expect
 
 from gateway.languages import CATALOGUES
+from tests.accessibility import require_for_everybody
 from tests.e2e.conftest import accessibility_check  # noqa: F401
-from tests.e2e.test_pages import browser, press, require_for_everybody, say, sign_in, visiting  # noqa: F401
 from tests.integration.door import open_door
 from tests.integration.identity_driver import PASSWORD
-from tests.integration.test_identity_second_factor import Owner
+from tests.support.e2e.pages import browser, press, say, sign_in, visiting  # noqa: F401
+from tests.support.identity.two_factor import Owner
 from tests.variants import languages
 
 pytestmark = pytest.mark.slow

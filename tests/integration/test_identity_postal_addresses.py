@@ -11,7 +11,7 @@ from services.identity.persons import closing, contacts, own_data
 from services.identity.postal import commands
 from services.identity.postal.commands import Printer
 from tests.integration.identity_driver import PASSWORD
-from tests.integration.test_notify_lists_cost import require_same_cost
+from tests.support.checks.query_cost import require_same_cost
 
 NOTIFY = Actor("notify", "notify", scopes=("contacts",))
 CHINESE = {

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import base64
-import json
 import secrets
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -13,7 +12,7 @@ from typing import Any
 import pytest
 from sqlalchemy import event, select, text
 
-from chassis import context, schedule
+from chassis import context
 from contracts.actors import Actor
 from contracts.errors import (
     InvalidInput,
@@ -27,14 +26,11 @@ from contracts.errors import (
 from services.identity import store
 from services.identity.codes import queries as code_queries
 from services.identity.codes.tables import one_time_codes
-from services.identity.factors import enrolment
 from services.identity.factors import store as factor_store
-from services.identity.factors.domain import SEALED_FOR
 from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
 from services.identity.identifiers.tables import identifiers
 from services.identity.keys import Keys
-from services.identity.limits.devices import KNOWN_DEVICES, remember
+from services.identity.limits.devices import remember
 from services.identity.limits.domain import RECOVERY_ADDRESS
 from services.identity.mandate_requests import commands as mandate_requests
 from services.identity.mandates import commands as mandates
@@ -44,8 +40,6 @@ from services.identity.postal import commands as postal
 from services.identity.recovery import assisted, attempts, finishing, refusing, waiting
 from services.identity.recovery.remains import list_remains
 from services.identity.recovery.tables import recoveries
-from services.identity.sealing import Seal
-from services.identity.security_notices import commands as notice_commands
 from services.identity.security_notices import disputes
 from services.identity.security_notices.queries import get_security_notices
 from services.identity.security_notices.tables import security_notices
@@ -56,127 +50,12 @@ from services.identity.signing_in.browser import Browser
 from services.identity.signing_in.tries import limit_sign_in
 from services.identity.staff import commands as staff
 from tests.id_numbers import new_id_number
-from tests.integration.identity_driver import COOKIE_KEY, PASSWORD, mail_of, race
+from tests.integration.identity_driver import COOKIE_KEY, PASSWORD, race
 from tests.processes import wait_until
+from tests.support.identity.password_reset import NEW, NOTIFY, Owner
 
-NOTIFY = Actor("notify", "notify", scopes=("codes",))
-NEW = "blauer Regenschirm am Montag"
 OPERATOR = Actor("os:root", "onehall", "command-line")
 CLERK = Actor("carol", "hall", channel="hall", roles=("clerk",), scopes=("cases",))
-
-
-class Owner:
-    """The owner of an account with a phone and an email address. Its methods do what somebody may do who has lost their
-    password."""
-
-    def __init__(self, driver: Any) -> None:
-        self.driver = driver
-        self.account = driver.register()
-        self.mail, self.phone = mail_of(self.account), f"+86139{secrets.randbelow(10**8):08}"
-        self.number = new_id_number()
-        with driver.database.transaction() as session:
-            own = Particulars(self.number, self.phone, self.mail)
-            persons.save(session, driver.vault, self.account.subject, own, driver.now)
-        self.devices = Seal(COOKIE_KEY, KNOWN_DEVICES)
-
-    @property
-    def subject(self) -> str:
-        return str(self.account.subject)
-
-    def begin(self, said: str | None = None, way: str = "mail", device: str | None = None) -> str:
-        with self.driver.database.transaction() as session:
-            name = self.account.username if said is None else said
-            return attempts.begin(self.driver.tx(session), name, way, "en", device)
-
-    def code(self, kind: str) -> str | None:
-        """Return the latest code that waits to be sent to this person."""
-        with self.driver.database.transaction() as session:
-            code = one_time_codes.c
-            sent = select(code.challenge).where(code.subject == self.subject, code.kind == kind)
-            challenge = session.execute(sent.order_by(code.issued_at.desc()).limit(1)).scalar()
-            found = code_queries.get_codes(self.driver.tx(session, NOTIFY), [challenge or ""])
-        return str(found[challenge]["code"]) if challenge in found else None
-
-    def prove(self, secret: str, code: str | None) -> dict[str, Any]:
-        return attempts.prove(self.driver.as_call(), secret, code or "")
-
-    def begun(self, way: str = "mail") -> str:
-        """Begin to recover the account, and enter the right code from a mail or text message. Return the secret of the
-        recovery."""
-        self.driver.after(minutes=1)
-        secret = self.begin(way=way)
-        self.prove(secret, self.code(way))
-        return secret
-
-    def further(self, secret: str, kind: str, given: str) -> dict[str, Any]:
-        return attempts.prove_further(self.driver.as_call(), secret, kind, given)
-
-    def prove_phone(self, secret: str) -> dict[str, Any]:
-        with self.driver.database.transaction() as session:
-            attempts.send_other(self.driver.tx(session), secret)
-        return self.further(secret, "sms", self.code("sms") or "")
-
-    def wait(self, secret: str) -> dict[str, Any]:
-        with self.driver.database.transaction() as session:
-            return attempts.wait(self.driver.tx(session), secret)
-
-    def run_due(self) -> int:
-        def handler(session: Any, due: Any) -> None:
-            waiting.on_ready(self.driver.tx(session), due)
-
-        return schedule.run_due(self.driver.database, "identity", waiting.READY, handler, self.driver.now)
-
-    def told(self) -> list[dict[str, Any]]:
-        """Return the notices about the security of the account that this person gets, in their order."""
-        with self.driver.database.transaction() as session:
-            bodies = session.execute(
-                text("SELECT body FROM outbox WHERE subject = :s AND routing_key LIKE 'account.security%' ORDER BY id"),
-                {"s": self.subject},
-            ).scalars()
-            events = [json.loads(body)["data"] for body in bodies]
-            ids = [each["alert"] for each in events]
-            found = get_security_notices(self.driver.tx(session, NOTIFY), ids[-100:])
-        return [found.get(each["alert"], {"code": None, "addresses": {}}) | each for each in events]
-
-    def changes(self) -> list[str]:
-        return [each["change"] for each in self.told()]
-
-    def code_of(self, change: str) -> str:
-        return str(next(each["code"] for each in reversed(self.told()) if each["change"] == change))
-
-    def finish(self, code: str, password: str = NEW) -> str:
-        return finishing.finish_link(self.driver.as_call(), code, password, None)
-
-    def finish_at_once(self, secret: str, password: str = NEW) -> str:
-        return finishing.finish_attempt(self.driver.as_call(), secret, password, None)
-
-    def refuse(self, change: str) -> dict[str, Any]:
-        return refusing.refuse(self.driver.as_call(), self.code_of(change))
-
-    def refuse_code(self, code: str) -> bool:
-        try:
-            refusing.refuse(self.driver.as_call(), code)
-        except NotFound:
-            return False
-        return True
-
-    def signs_in(self, password: str) -> bool:
-        try:
-            by_password.sign_in(self.driver.as_call(), self.account.username, password, Browser("web"))
-        except SignInRefused:
-            return False
-        return True
-
-    def tell(self, change: str, **how: Any) -> str:
-        with self.driver.database.transaction() as session:
-            return notice_commands.note_change(self.driver.tx(session), self.subject, change, **how)
-
-    def add_totp(self) -> None:
-        with self.driver.database.transaction() as session:
-            sealed = Seal(COOKIE_KEY, SEALED_FOR).close(b"JBSWY3DPEHPK3PXP", self.subject.encode())
-            factor_store.save_totp(session, self.subject, sealed, 0, self.driver.now)
-            self.recovery_codes = enrolment.first_recovery_codes(session, self.subject)
-        self.tell("totp-added")
 
 
 @pytest.fixture

@@ -7,13 +7,11 @@ from datetime import timedelta
 
 import pyotp
 import pytest
-from sqlalchemy import select, text
+from sqlalchemy import text
 
 from chassis.resealing import reseal
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity.codes.queries import get_codes
-from services.identity.codes.tables import one_time_codes as codes
 from services.identity.factors import enrolment, store
 from services.identity.factors.domain import SEALED_FOR, STEP_ATTEMPTS
 from services.identity.factors.tables import totp_factors
@@ -29,47 +27,7 @@ from services.identity.sessions.queries import get_session
 from services.identity.signing_in import by_password, required_factor, second_step
 from services.identity.signing_in.browser import Browser
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD, Driver, claims_of, race
-
-
-class Owner:
-    """A person who is signed in, and whose second factor is an authenticator app. They also have recovery codes."""
-
-    def __init__(self, driver):
-        self.driver = driver
-        self.generator, self.recovery_codes = self.set_up_app()
-
-    def set_up_app(self):
-        d = self.driver
-        offer = self.call(enrolment.begin_totp)
-        generator = pyotp.TOTP(offer["secret"])
-        codes = self.call(enrolment.finish_totp, offer["sealed"], generator.at(d.now))
-        d.after(seconds=30)
-        return generator, codes
-
-    def call(self, command, *arguments):
-        d = self.driver
-        with d.database.transaction() as transaction:
-            return command(d.tx(transaction), d.session, *arguments)
-
-    def renew_recovery_codes(self):
-        d = self.driver
-        with d.database.transaction() as transaction:
-            return enrolment.renew_recovery_codes(d.tx(transaction), d.session)
-
-    @property
-    def code(self):
-        return self.generator.at(self.driver.now)
-
-    def begin(self):
-        return self.driver.begin_sign_in(self.driver.account)
-
-    def answer(self, pending, kind, given):
-        d = self.driver
-        return second_step.answer(d.as_call(), pending, kind, given)
-
-    def sign_in(self):
-        self.driver.session = self.answer(self.begin(), "totp", self.code)["session"]
-        self.driver.after(seconds=30)
+from tests.support.identity.two_factor import Owner, sent_code
 
 
 @pytest.fixture
@@ -299,15 +257,6 @@ def enrol_address(d, kind):
     with pytest.raises(InvalidInput):
         enrolment.finish_code_factor(d.as_call(), d.session, challenge, "12345")
     return enrolment.finish_code_factor(d.as_call(), d.session, challenge, sent_code(d))
-
-
-def sent_code(d):
-    """Return the latest code that waits to be sent to the person."""
-    sender = Actor("notify", "notify", scopes=("codes",))
-    with d.database.transaction() as transaction:
-        latest = select(codes.c.challenge).where(codes.c.subject == d.account.subject, codes.c.code.is_not(None))
-        challenge = transaction.execute(latest.order_by(codes.c.issued_at.desc()).limit(1)).scalar_one()
-        return get_codes(d.tx(transaction, sender), [challenge])[challenge]["code"]
 
 
 # Changing what protects an account

@@ -18,7 +18,7 @@ from services.identity.mandates import commands as mandates
 from services.identity.security_notices.tables import security_notices
 from services.identity.staff import commands as staff
 from tests.integration.identity_driver import BASE, REDIRECTS, SCOPE, SECRETS, claims_of, returned
-from tests.integration.test_identity_registration import CALLBACK, registered
+from tests.support.identity.client_registration import CALLBACK, registered
 
 WORK = {"clerk": None, "officer": "civil-affairs", "operator": None, "auditor": None}
 

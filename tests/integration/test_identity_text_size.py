@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.identity import tables
 from services.identity.persons.text_size import choose_text_size
-from tests.integration.test_identity_names import Citizen
+from tests.support.identity.citizens import Citizen
 
 
 def choose(driver: Any, subject: str, *, is_large: bool, **actor: Any) -> None:

@@ -25,10 +25,10 @@ from services.identity.staff import store as staff_store
 from services.identity.staff.office_rules import Rules
 from services.identity.upstreams import store
 from tests.id_numbers import new_id_number
-from tests.integration.test_identity_at_counter import join, say
-from tests.integration.test_identity_command_line import run
-from tests.integration.test_identity_names import new_phone
-from tests.integration.test_identity_upstreams import changes_of, clerk, upstream, with_number
+from tests.support.identity.citizens import new_phone
+from tests.support.identity.commands import run
+from tests.support.identity.counter import join, say
+from tests.support.identity.external_login import changes_of, clerk, upstream, with_number
 
 __all__ = ("clerk", "run", "upstream")
 

@@ -11,8 +11,8 @@ from services.identity.upstreams import commands
 from services.identity.upstreams.kinds.known import KINDS
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import claims_of
-from tests.integration.test_identity_at_counter import say
-from tests.integration.test_identity_upstreams import LABEL, NAME, SETTINGS, upstream, with_number
+from tests.support.identity.counter import say
+from tests.support.identity.external_login import LABEL, NAME, SETTINGS, upstream, with_number
 
 __all__ = ("upstream",)
 

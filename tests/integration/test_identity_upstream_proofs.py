@@ -21,10 +21,10 @@ from services.identity.signing_in.browser import Browser
 from services.identity.staff import commands as staff
 from services.identity.upstreams import commands
 from tests.integration.identity_driver import BASE, claims_of, returned
-from tests.integration.test_identity_code_sign_in import NOTIFY
-from tests.integration.test_identity_names import new_phone
-from tests.integration.test_identity_second_factor import sent_code
-from tests.integration.test_identity_upstreams import upstream
+from tests.support.identity.citizens import new_phone
+from tests.support.identity.external_login import upstream
+from tests.support.identity.otp import NOTIFY
+from tests.support.identity.two_factor import sent_code
 
 __all__ = ("upstream",)
 

@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import secrets
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
-from typing import Any
 
 import pyotp
 import pytest
 from sqlalchemy import text
 
-from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld
 from contracts.id_numbers import with_check_digit
 from services.identity import passwords
@@ -20,7 +18,6 @@ from services.identity import store as identity_store
 from services.identity.factors import enrolment
 from services.identity.factors import store as factors
 from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars
 from services.identity.mandates import commands as mandates
 from services.identity.persons import (
     address_change,
@@ -33,102 +30,27 @@ from services.identity.persons import (
 )
 from services.identity.recovery import refusing
 from services.identity.recovery.store import find_person
-from services.identity.signing_in import arrivals, by_upstream, second_step, upstream_accounts
-from services.identity.signing_in.browser import Browser
-from services.identity.upstreams import answers, buttons, commands, store
-from services.identity.upstreams.answers import Answer
-from services.identity.upstreams.base import Person
+from services.identity.signing_in import second_step
+from services.identity.upstreams import commands, store
 from services.identity.upstreams.kinds.known import KINDS
 from tests.id_numbers import new_id_number
-from tests.integration.identity_driver import PASSWORD, Driver, claims_of, race
-from tests.integration.test_identity_names import new_phone
-from tests.integration.test_identity_not_me import while_refused
-from tests.integration.test_identity_second_factor import sent_code
+from tests.integration.identity_driver import PASSWORD, claims_of, race
 from tests.statements import counting
+from tests.support.identity.account_takeover import while_refused
+from tests.support.identity.citizens import new_phone
+from tests.support.identity.external_login import (
+    LABEL,
+    NAME,
+    SETTINGS,
+    changes_of,
+    clerk,
+    remove,
+    upstream,
+    with_number,
+)
+from tests.support.identity.two_factor import sent_code
 
-LABEL = {"zh-Hans": "省网账号", "zh-Hant": "省網帳號", "en": "the province"}
-SETTINGS = {"issuer": "https://login.example", "client_id": "onehall", "client_secret": "s3cret"}
-NAME = "王小明"
-
-
-@dataclass
-class Upstream:
-    """An external login, and people who come back from it to the browser of `driver`."""
-
-    driver: Driver
-    name: str
-
-    def person(self, **known: Any) -> Person:
-        who = {"subject": f"p-{secrets.token_hex(4)}", "name": NAME, "signed_in_at": self.driver.now}
-        return Person(**who | {"document": ("id_number", new_id_number())} | known)
-
-    def answer(self, person: Person, **about: Any) -> str:
-        said = {"answered_at": self.driver.now, "begun_at": self.driver.now - timedelta(minutes=1)} | about
-        return answers.close(self.driver.keys.seal(answers.PURPOSE), Answer(self.name, person, **said))
-
-    def come_back(self, person: Person, *, is_expected: bool = True, needs_fresh: bool = False, **about: Any) -> Any:
-        return self.bring(self.answer(person, **about), is_expected=is_expected, needs_fresh=needs_fresh)
-
-    def bring(self, answer: str, *, is_expected: bool = True, needs_fresh: bool = False) -> Any:
-        d = self.driver
-        with d.database.transaction() as session:
-            tx, here = d.tx(session), Browser("web", None, d.session)
-            return by_upstream.sign_in(tx, answer, here, "/cases", is_expected=is_expected, needs_fresh=needs_fresh)
-
-    def why(self, arrival: str) -> str:
-        return str(self.page(arrival)["why"])
-
-    def page(self, arrival: str) -> dict[str, Any]:
-        with self.driver.database.transaction() as session:
-            return arrivals.get_arrival(self.driver.tx(session), arrival)
-
-    def go_on(self, arrival: str) -> Any:
-        with self.driver.database.transaction() as session:
-            return by_upstream.go_on(self.driver.tx(session), arrival, Browser("web"), "en")
-
-    def sign_in(self, person: Person) -> None:
-        """Sign in a person who is linked, or make them an account."""
-        opened = self.come_back(person)
-        opened = self.go_on(opened["arrival"]) if "arrival" in opened else opened
-        self.driver.session = opened["session"]
-        with self.driver.database.transaction() as session:
-            self.driver.account = identity_store.get_account(session, opened["subject"])
-
-    def connect(self, arrival: str) -> Any:
-        with self.driver.database.transaction() as session:
-            return upstream_accounts.connect(self.driver.tx(session), self.driver.session or "", arrival)
-
-    def account_of(self, person: Person) -> str | None:
-        with self.driver.database.transaction() as session:
-            return store.find_account(session, self.name, person.subject)
-
-
-@pytest.fixture
-def upstream(driver):
-    name = f"city-{secrets.token_hex(4)}"
-    with driver.database.transaction() as session:
-        tx = driver.tx(session)
-        commands.add_upstream(tx, KINDS["openid"], name, LABEL, SETTINGS)
-        commands.set_open(tx, name, is_open=True)
-        buttons.read(session)
-    yield Upstream(driver, name)
-    with driver.database.transaction() as session:
-        commands.remove_upstream(driver.tx(session), name)
-        buttons.read(session)
-
-
-def with_number(driver, **fields):
-    """Return an account with a confirmed ID number, and this number."""
-    account, number = driver.register(**fields), new_id_number()
-    with driver.database.transaction() as session:
-        persons.save(session, driver.vault, account.subject, Particulars(id_number=number), driver.now)
-    return account, number
-
-
-def changes_of(driver, account):
-    with driver.database.transaction() as session:
-        told = text("SELECT change FROM security_notices WHERE subject = :subject ORDER BY told_at")
-        return session.execute(told, {"subject": account.subject}).scalars().all()
+__all__ = ("clerk", "upstream")
 
 
 # Whose account
@@ -236,12 +158,6 @@ def test_who_has_an_account_without_a_number_connects_it_and_rises(upstream):
     upstream.connect(arrival)
     with d.database.transaction() as session:
         assert identity_store.get_account(session, d.account.subject).assurance == 2
-
-
-@pytest.fixture
-def clerk(driver):
-    hall = f"hall-{secrets.token_hex(4)}"
-    return Actor(driver.register(roles=("clerk",)).subject, "hall", "hall", roles=("clerk",), hall=hall)
 
 
 def test_an_account_from_a_counter_opens_for_whoever_has_shown_their_face(upstream, clerk):
@@ -415,11 +331,6 @@ def test_a_disabled_account_stays_closed(upstream):
 
 
 # What its owner can do
-
-
-def remove(driver, kind, which):
-    with driver.database.transaction() as session:
-        enrolment.remove_factor(driver.tx(session), driver.session, kind, which)
 
 
 def test_the_only_way_in_cannot_be_removed_and_a_password_is_another(upstream):

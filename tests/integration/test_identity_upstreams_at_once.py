@@ -14,7 +14,7 @@ from services.identity.persons import at_counter
 from services.identity.upstreams import store
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import race
-from tests.integration.test_identity_upstreams import NAME, changes_of, clerk, upstream, with_number
+from tests.support.identity.external_login import NAME, changes_of, clerk, upstream, with_number
 
 __all__ = ("clerk", "upstream")
 

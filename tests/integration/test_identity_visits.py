@@ -13,7 +13,7 @@ from services.identity.oauth.tokens import family_of
 from services.identity.web_sessions import visits
 from services.identity.web_sessions.commands import save_web_session, use_web_session
 from tests.integration.identity_driver import claims_of
-from tests.integration.test_identity_exchange import citizen, clerk, presence  # noqa: F401 (fixtures)
+from tests.support.identity.token_exchange import citizen, clerk, presence  # noqa: F401 (fixtures)
 
 
 @pytest.fixture

@@ -22,8 +22,8 @@ from contracts import topology
 from contracts.envelope import Envelope
 from contracts.events import CaseClosed
 from tests.command_line import run_command
-from tests.integration.test_bus import QUEUE
 from tests.processes import SLOW, kill, wait_until
+from tests.support.rating.queues import QUEUE
 
 pytestmark = pytest.mark.slow
 

@@ -28,7 +28,7 @@ from services.rating.encounters import commands as encounter_commands
 from services.rating.messages import writing
 from services.rating.messages.queries import list_own_messages
 from tests.encounters import Case
-from tests.integration.test_rating_messages import Hall
+from tests.support.rating.messages import Hall
 from tests.transactions import opened
 
 CATALOGUE = shipped()

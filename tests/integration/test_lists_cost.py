@@ -1,5 +1,5 @@
 """No list needs more statements if it has more rows. This file has the lists of all services, except some of `cases`
-(`test_cases_lists`)."""
+(`tests/integration/test_cases_lists.py`)."""
 
 import uuid
 from datetime import UTC, datetime, timedelta
@@ -47,15 +47,10 @@ from services.notify.service import NotifyService
 from services.rating import queries as rating_queries
 from services.rating.messages import queries as message_queries
 from services.rating.service import RatingService
-from tests.integration import (
-    test_cases_overview,
-    test_cases_texts,
-    test_notify_lists_cost,
-    test_rating_lists_cost,
-)
 from tests.rating_transactions import rating_transaction
 from tests.seals import KEY, RESULTS
 from tests.statements import counting
+from tests.support.checks.query_cost import NOTIFY_LISTS, OVERVIEW_LISTS, RATING_LISTS, STANDARD_TEXT_LISTS
 from tests.transactions import transaction
 
 CATALOGUE = shipped()
@@ -506,7 +501,5 @@ def test_no_list_is_forgotten():
     """Whoever adds an entrypoint `list_...` has to count its statements, too."""
     services = (CasesService, IdentityService, NotifyService, RatingService)
     listed = {name for service in services for name in dir(service) if name.startswith("list_")}
-    elsewhere = (test_cases_overview, test_cases_texts, test_notify_lists_cost, test_rating_lists_cost)
-    assert listed == COUNTED_HERE.union(
-        COUNTED_THERE, OF_MANY, OF_AREAS, IN_MEMORY, *(module.COUNTED for module in elsewhere)
-    )
+    elsewhere = (OVERVIEW_LISTS, STANDARD_TEXT_LISTS, NOTIFY_LISTS, RATING_LISTS)
+    assert listed == COUNTED_HERE.union(COUNTED_THERE, OF_MANY, OF_AREAS, IN_MEMORY, *elsewhere)

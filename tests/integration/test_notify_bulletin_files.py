@@ -1,7 +1,6 @@
 """Files of bulletins over a real database: whom they belong to, who may read them, and when their content is
 deleted."""
 
-import uuid
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -10,22 +9,7 @@ from sqlalchemy import text
 from contracts.actors import SYSTEM
 from contracts.errors import BulletinActionNotAllowed, BulletinIsOwn, InvalidInput, NotFound, NotPermitted
 from services.notify.bulletins import content, files, queries
-from tests.integration.test_notify_bulletins import Office, office, officer  # noqa: F401 - a fixture
-
-NAME = "关于减免公交费用的通知（第2稿）— “终稿” 🚌.pdf"
-
-
-def received(media_type="application/pdf"):
-    part = f"{0:012d}-{uuid.uuid4().hex[:16]}"
-    return {"part": part, "length": 1234, "media_type": media_type, "sha256": "ab" * 32}
-
-
-def upload(office: Office, bulletin, name=NAME, description="", media_type="application/pdf", actor=None):  # noqa: F811
-    with office.database.transaction() as session:
-        begun = files.begin(session, actor or office.author, bulletin, name, description)
-    with office.database.transaction() as session:
-        files.complete(session, actor or office.author, bulletin, begun["id"], received(media_type))
-    return begun["id"]
+from tests.support.notify.bulletins import NAME, Office, office, officer, received, upload  # noqa: F401 - a fixture
 
 
 def remove(office, bulletin, file):  # noqa: F811

@@ -21,9 +21,8 @@ from services.notify.sender import store as deliveries
 from services.notify.sender.bulletins import Bulletins
 from services.notify.sender.sending import DeliverySender
 from tests import post_office, wechat, weibo
-from tests.integration.test_notify_bulletin_files import upload
-from tests.integration.test_notify_bulletins import Office
 from tests.processes import SLOW
+from tests.support.notify.bulletins import Office, upload
 from tests.unit.files import picture
 
 BASE = "https://hall.example"

@@ -2,13 +2,12 @@
 
 import uuid
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 
-from chassis import schedule
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import (
@@ -20,68 +19,13 @@ from contracts.errors import (
     NotPermitted,
 )
 from contracts.events import ItemChanged
-from services.notify.bulletins import commands, content, indexing, queries
+from services.notify.bulletins import commands, indexing, queries
 from services.notify.bulletins.public import Wanted
+from tests.support.notify.bulletins import NAMES, NOW, office, officer
 
-NOW = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
+__all__ = ("office",)
+
 LATER = NOW + timedelta(days=1)
-NAMES = {"elderly-card": {"en": "Elderly concession card", "zh-Hans": "老年人优待证"}}
-
-
-def officer(department, *roles):
-    return Actor(str(uuid.uuid4()), "web", roles=("officer", *roles), department=department)
-
-
-def fields(**changed):
-    texts = {"en": {"title": "Free buses", "text": "From May on.\n\nShow your card."}}
-    return {"kind": "policy", "texts": texts, "items": ["elderly-card"], "topics": ["transport"]} | changed
-
-
-class Office:
-    """The editors of a department that no other test uses. Its methods write and approve bulletins."""
-
-    def __init__(self, database):
-        self.database = database
-        self.name = f"office-{uuid.uuid4().hex[:8]}"
-        self.author, self.colleague = officer(self.name), officer(self.name, "supervisor")
-
-    def write(self, bulletin=None, revision=0, actor=None, **changed):
-        bulletin = bulletin or str(uuid.uuid4())
-        with self.database.transaction() as session:
-            said = content.read(fields(**changed), NOW)
-            commands.save(session, actor or self.author, bulletin, revision, said)
-        return bulletin
-
-    def act(self, bulletin, action, actor=None, revision=None, reason=None, now=NOW):
-        actor = actor or self.author
-        seen = revision or self.seen(bulletin)["revision"]
-        with self.database.transaction() as session:
-            commands.act(session, actor, bulletin, action, seen, reason, now)
-
-    def seen(self, bulletin, actor=None):
-        return queries.get_of_department(self.database, actor or self.author, bulletin, NAMES.get)
-
-    def publish(self, bulletin, now=NOW):
-        self.act(bulletin, "submit", now=now)
-        self.act(bulletin, "approve", self.colleague, now=now)
-        self.run_due(now)
-
-    def run_due(self, now):
-        handler = lambda session, due: commands.publish(session, due, now)  # noqa: E731
-        schedule.run_due(self.database, "notify", commands.PUBLISH, handler, now)
-
-    def listed(self, **wanted):
-        found = Wanted(**{"department": self.name} | wanted)
-        page = queries.list_bulletins(self.database, found, None, 20, lambda item: NAMES.get(item, {}), facets=False)
-        return [each["id"] for each in page["items"]]
-
-    def read(self, bulletin, version=None):
-        return queries.get_bulletin(self.database, bulletin, version, lambda item: NAMES.get(item, {}))
-
-
-@pytest.fixture
-def office(notify_database):
-    return Office(notify_database)
 
 
 def test_a_bulletin_is_public_when_a_second_person_has_approved_it_and_its_time_has_come(office):

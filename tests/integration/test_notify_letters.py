@@ -24,8 +24,8 @@ from services.notify.letters import commands as letters
 from services.notify.letters import queries
 from services.notify.sender.contents import News
 from services.notify.wording import Standing
-from tests.integration.test_notify_lists_cost import require_same_cost
 from tests.post_office import Directory, MailServer, Office
+from tests.support.checks.query_cost import require_same_cost
 
 OFFICER = Actor("an-officer", "web", roles=("officer",), department="civil-affairs")
 HALLS = {"civic-centre": {"en": "Civic Centre hall"}}

@@ -17,36 +17,13 @@ from services.notify.bulletins import queries as bulletins
 from services.notify.bulletins.public import Wanted
 from services.notify.texts import commands as texts
 from services.notify.wording import LOCALES
-from tests.integration.test_notify_bulletins import Office
-from tests.statements import counting
+from tests.support.checks.query_cost import require_same_cost
+from tests.support.notify.bulletins import Office
 from tests.transactions import opened
 
-MORE = 4
 OPERATOR = Actor("olga", "web", roles=("operator",))
 NOTIFY = Actor("notify", "notify", scopes=("contacts",))
 CATALOGUE = shipped()
-
-COUNTED = {
-    *("list_bulletins", "list_department_bulletins", "list_given_up", "list_texts"),
-    *("list_endpoints", "list_standing"),
-    # these lists are tested with letters and postal addresses
-    *("list_letters", "list_postal_addresses"),
-}
-
-
-def require_same_cost(database, add, read):
-    """Check that a list needs as many SQL statements for many rows as for one. `add` is a function that adds a row, and
-    `read` one that reads the list."""
-    made, rows = [], []
-    for more in (1, MORE):
-        for _ in range(more):
-            add()
-        read()
-        with counting(database) as statements:
-            rows.append(len(read()))
-        made.append(len(statements))
-    assert made[0] == made[1] <= 5
-    assert rows[0] < rows[1]
 
 
 def test_bulletins(notify_database):

@@ -6,7 +6,6 @@ import secrets
 import uuid
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -22,10 +21,11 @@ from services.notify.locales import LOCALES
 from services.notify.texts import commands as texts
 from tests.released.stored import restore
 from tests.statements import counting
+from tests.support.repository import ROOT
 
 EVENT = "case.accepted"
 OLGA = Actor("olga", "web", roles=("operator",))
-RELEASED = Path(__file__).parent.parent / "released"
+RELEASED = ROOT / "tests/released"
 
 
 class Inbox:

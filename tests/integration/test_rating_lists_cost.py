@@ -11,14 +11,10 @@ from services.rating.saying import queries as saying
 from services.rating.saying import store
 from services.rating.saying.grouping import group
 from tests.encounters import MORNING, Case
-from tests.integration.test_notify_lists_cost import require_same_cost
 from tests.nights import NIGHT, pass_night
 from tests.rating_transactions import rating_transaction
+from tests.support.checks.query_cost import require_same_cost
 
-COUNTED = {
-    *("list_encounters", "list_places", "list_anonymous_ratings", "list_rating_marks"),
-    *("list_rectifications", "list_said"),
-}
 NAME = dict.fromkeys(("zh-Hans", "zh-Hant", "en"), "Desk")
 
 

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import masking, schedule, staff_posts
+from chassis import masking, staff_posts
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import (
@@ -23,74 +23,10 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from contracts.events import StaffAppointed, StaffLeft
-from services.rating.matters import commands as matters
 from services.rating.messages import acting, naming, queries, store, writing
-from services.rating.messages.telling import tell_escalated
 from tests.rating_transactions import rating_transaction
 from tests.statements import counting
-
-MONDAY = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
-DAY = timedelta(days=1)
-
-
-class Hall:
-    """Two departments and the people who write to them. `now` is the time for all of them."""
-
-    def __init__(self, database):
-        self.database = database
-        self.now = MONDAY
-        self.parks, self.roads = (f"{name}-{uuid.uuid4()}" for name in ("parks", "roads"))
-        self.officer, self.other = (self.officer_of(department) for department in (self.parks, self.roads))
-
-    @staticmethod
-    def officer_of(department):
-        return Actor(str(uuid.uuid4()), "web", roles=("officer",), department=department)
-
-    def call(self, actor, use_case, *args, **settings):
-        with self.database.transaction() as session:
-            return use_case(rating_transaction(session, actor, self.now, **settings), *args)
-
-    def write(self, writer=None, key=None, case=None, competent=True, **message):
-        writer = writer or Actor(str(uuid.uuid4()), "web")
-        message = {"kind": "question", "text": "Where is the park?"} | message
-        found = {"department": self.parks, "region": "511602"} if competent else None
-        return writer, self.call(writer, writing.write_message, message, found, case, key)
-
-    def act(self, actor, message, action, note=None, **details):
-        return self.call(actor, acting.act_on_message, message["id"], action, note, details)
-
-    def see(self, actor, message):
-        return self.call(actor, queries.get_message, message["id"])
-
-    def told(self, message):
-        """Return the events about a message: the list of their types, and all their data as one text. Events that say
-        who has read the message are left out."""
-        found = "SELECT body FROM outbox WHERE strpos(body, :id) > 0 AND routing_key NOT LIKE 'data.%' ORDER BY id"
-        with self.database.transaction() as session:
-            rows = session.execute(text(found), {"id": message["id"]})
-            bodies = [row.body for row in rows]
-        return [body.split('"type"')[1].split('"')[1] for body in bodies], "".join(bodies)
-
-    def pass_time(self, days):
-        """Let this many days pass, and do what is scheduled for each of them."""
-
-        def reach(session, due):
-            tx = rating_transaction(session, now=self.now)
-            matter = matters.reach_limit(tx, due)
-            if matter is not None and matter.due_stage > 2:
-                tell_escalated(tx, matter)
-
-        def be_silent(session, due):
-            acting.close_silent(rating_transaction(session, now=self.now), due)
-
-        def separate(session, due):
-            acting.restore_limit(rating_transaction(session, now=self.now), due)
-
-        schedule.run_due(self.database, "rating", acting.SEPARATED, separate, self.now)
-        for _ in range(days):
-            self.now += DAY
-            schedule.run_due(self.database, "rating", "message-limit", reach, self.now)
-            schedule.run_due(self.database, "rating", acting.SILENCE, be_silent, self.now)
+from tests.support.rating.messages import DAY, MONDAY, Hall
 
 
 @pytest.fixture

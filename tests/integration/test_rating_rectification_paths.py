@@ -9,7 +9,7 @@ import pytest
 
 from contracts.errors import ServiceError
 from services.rating.rectifications.domain import ACTIONS, DECISIONS
-from tests.integration.test_rating_rectifications import Office
+from tests.support.rating.rectifications import Office
 
 pytestmark = pytest.mark.slow
 

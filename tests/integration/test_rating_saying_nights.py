@@ -9,8 +9,8 @@ from sqlalchemy import text
 from chassis.masking import Masked
 from contracts.errors import ServiceUnavailable
 from services.rating.saying import queries, working
-from tests.integration.test_rating_saying import Office
 from tests.rating_transactions import rating_transaction
+from tests.support.rating.topics import Office
 
 
 def morning(day):

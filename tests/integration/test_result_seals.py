@@ -28,8 +28,8 @@ from services.cases.results import commands as commands_of_results
 from services.cases.results.domain import ERROR
 from services.cases.second_officer.domain import ALONE_FOR
 from tests.documents import checked
-from tests.integration.test_cases_results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
 from tests.processes import SLOW
+from tests.support.cases.results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
 from tests.transactions import transaction
 
 pytestmark = pytest.mark.slow

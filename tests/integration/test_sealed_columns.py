@@ -52,8 +52,8 @@ from services.identity.upstreams.domain import Why
 from services.identity.upstreams.kinds.known import KINDS
 from services.identity.web_sessions.commands import save_web_session
 from tests.integration.identity_driver import COOKIE_KEY
-from tests.integration.test_identity_upstreams import LABEL, SETTINGS
 from tests.push_service import new_browser
+from tests.support.identity.external_login import LABEL, SETTINGS
 
 NOW = datetime(2026, 3, 2, tzinfo=UTC)
 NEW_KEY = base64.urlsafe_b64encode(os.urandom(32)).decode()

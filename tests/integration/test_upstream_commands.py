@@ -15,8 +15,8 @@ from services.identity.accounts.roles import Post
 from services.identity.upstreams import commands, store
 from services.identity.upstreams.kinds.known import KINDS
 from tests.integration.openid_office import command, provider
-from tests.integration.test_identity_offices import OFFICER, office
-from tests.unit.test_identity_upstream_settings import RELEASED
+from tests.support.identity.external_login_settings import RELEASED
+from tests.support.identity.offices import OFFICER, office
 
 __all__ = ("command", "office", "provider")
 

@@ -15,9 +15,9 @@ from services.identity.upstreams import looks
 from services.identity.upstreams.base import Person
 from tests.integration.identity_driver import BASE
 from tests.integration.openid_office import OpenIdOffice, command, provider
-from tests.integration.test_identity_offices import OFFICER, office
-from tests.integration.test_identity_upstreams import upstream
-from tests.integration.test_upstream_questions import Process, process
+from tests.support.identity.external_login import upstream
+from tests.support.identity.external_login_process import Process, process
+from tests.support.identity.offices import OFFICER, office
 
 __all__ = ("command", "office", "process", "provider", "upstream")
 

@@ -18,6 +18,7 @@ from typing import IO
 
 from chassis import libheif
 from gateway.files import apart
+from tests.support.repository import ROOT
 
 _PARENT = os.getppid()
 
@@ -66,7 +67,7 @@ def try_everything(_: object, port: int, path: str) -> bytes:
         "unix socket": lambda: socket.socket(socket.AF_UNIX),
         "read": file.read_bytes,
         "list": lambda: list(file.parent.iterdir()),
-        "read the checkout": (Path(apart.__file__).parents[2] / "pyproject.toml").read_bytes,
+        "read the checkout": (ROOT / "pyproject.toml").read_bytes,
         "read the parent's environment": lambda: Path(f"/proc/{_PARENT}/environ").open("rb").close(),
         "write": lambda: file.open("r+b"),
         "truncate": lambda: os.open(file, os.O_RDONLY | os.O_TRUNC),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
@@ -26,6 +25,7 @@ from services.cases.subscriptions import domain as subscriptions
 from services.identity.limits import domain as rates
 from services.rating.messages.writing import WRITING
 from services.rating.pictures.commands import SENDING
+from tests.support.repository import ROOT
 from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
 
 KB, MB, MILLION = 2**10, 2**20, 10**6
@@ -73,7 +73,7 @@ def numbers_in(text: str) -> set[int]:
 
 
 def test_the_guide_has_the_limits_of_the_code() -> None:
-    guide = (Path(__file__).parents[2] / "docs/api.md").read_text()
+    guide = (ROOT / "docs/api.md").read_text()
     table = dict(re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", guide, re.MULTILINE))
     expected = {row: {each.burst if isinstance(each, Rule) else each for each in ROWS[row]} for row in ROWS}
     assert limits.MAX_DEPTH == forms.MAX_DEPTH

@@ -14,7 +14,7 @@ from services.cases.work import acting
 from services.cases.work.case import Case
 from services.cases.work.procedure import Procedure
 from services.cases.work.situation import Details
-from tests.unit.test_cases_deciding import CLERK, NOW, OFFICER, filed
+from tests.support.cases.decisions import CLERK, NOW, OFFICER, filed
 
 APPLICANT = Actor(subject="alice", client="web")
 ROLES = {"apply": "applicant", "pay": "applicant", "sign": "applicant", "correct": "applicant", "accept": "clerk"}

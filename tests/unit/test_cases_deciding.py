@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -13,30 +12,11 @@ from contracts.errors import ServiceError
 from services.cases.catalogue.files import shipped
 from services.cases.work import acting
 from services.cases.work.allowing import ANY_VERSION
-from services.cases.work.case import Case
 from services.cases.work.deciding import DECISIONS, acts_to
 from services.cases.work.procedure import Procedure
+from tests.support.cases.decisions import CLERK, NOW, OFFICER, filed
 
-NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 ELSEWHERE = replace(OFFICER, department="market-regulation")
-
-
-def filed(**changed: Any) -> Case:
-    case = Case(
-        number="1",
-        item="residence-permit",
-        item_version=1,
-        department="civil-affairs",
-        region="511602",
-        kind="public-service",
-        applicant="alice",
-        channel="web",
-        submitted_at=NOW,
-        updated_at=NOW,
-    )
-    return replace(case, **changed)
 
 
 def step(code: str, role: str, *following: str, **more: Any) -> dict[str, Any]:

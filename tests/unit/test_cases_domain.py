@@ -18,13 +18,12 @@ from contracts.errors import (
 )
 from services.cases.catalogue.files import shipped
 from services.cases.work import acting, passing, people, states
-from services.cases.work.case import Case
 from services.cases.work.procedure import Procedure
 from services.cases.work.situation import Details, Missing, Paper
 from services.cases.work.states import ACTIONS, BEFORE_CORRECTION, OPEN, RUNNING, SAME, STATUSES, TRANSITIONS
+from tests.support.cases.domain import AT, create_case
 
 CATALOGUE = shipped()
-AT = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 LATER = datetime(2026, 3, 3, 1, 30, tzinfo=UTC)
 
 CITIZEN = Actor(subject="alice", client="web", scopes=("cases",))
@@ -49,24 +48,6 @@ ACTORS = (
     UNSCOPED_PROGRAM,
     ANONYMOUS,
 )
-
-
-def create_case(**fields):
-    return Case(
-        **{
-            "number": "202603020000000018",
-            "item": "elderly-card",
-            "item_version": 1,
-            "department": "civil-affairs",
-            "region": "511602",
-            "kind": "public-service",
-            "applicant": "alice",
-            "channel": "web",
-            "submitted_at": AT,
-            "updated_at": AT,
-        }
-        | fields
-    )
 
 
 PROCEDURE = Procedure.of(CATALOGUE.get("elderly-card").description | {"steps": [

@@ -11,8 +11,9 @@ from chassis.places import BrokenPlaces
 from services.cases.catalogue import files, listing
 from services.cases.catalogue.model import Catalogue, Filter
 from services.cases.catalogue.search import meanings
+from tests.support.repository import ROOT
 
-TYPED = yaml.safe_load((Path(__file__).parent / "everyday_queries.yaml").read_text(encoding="utf-8"))
+TYPED = yaml.safe_load((ROOT / "tests/unit/everyday_queries.yaml").read_text(encoding="utf-8"))
 NOT_FOUND = set(TYPED.pop("not_found"))
 HONEST = TYPED.pop("honest")
 FOUND = [each for group in TYPED.values() for each in group if each["typed"] not in NOT_FOUND]

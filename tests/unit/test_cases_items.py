@@ -13,6 +13,7 @@ from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Filter
 from services.cases.catalogue.publishing import digest, require_right
 from services.identity.demo import DEPARTMENTS
+from tests.support.repository import ROOT
 
 FOLDER = Path("services/cases/catalogue/items")
 CODES = {
@@ -64,7 +65,7 @@ def test_the_quick_way_reads_the_same_items():
 
 def test_an_item_that_changes_gets_a_higher_version():
     """A platform ignores a change of an item if it has already published the same version."""
-    golden = json.loads(Path(__file__).with_name("published_items.json").read_text(encoding="utf-8"))
+    golden = json.loads((ROOT / "tests/unit/published_items.json").read_text(encoding="utf-8"))
     shipped_now = {each["code"]: [each["version"], digest(each).hex()] for each in files.read_folder()}
     assert shipped_now == golden, "raise the version of what has changed, and enter it in published_items.json"
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta, timezone
-from pathlib import Path
 from typing import Any
 
 from hypothesis import settings
@@ -24,6 +23,7 @@ from services.cases.work import acting, passing
 from services.cases.work.case import Case
 from services.cases.work.procedure import Procedure
 from services.cases.work.situation import Details, Missing, Paper
+from tests.support.repository import ROOT
 
 ROW = re.compile(r"\| `([a-z_]+)` \| ([a-z, ]+) \| ([a-z_`, ]+) \| (`[a-z_]+`|stays|as before) \| (`case.+) \|")
 OPEN = "submitted accepted provisionally_accepted correction_requested suspended"
@@ -39,9 +39,7 @@ class Law:
 
 LAW = {
     (status, action): Law(frozenset(by.split(", ")), becomes.strip("`"), tuple(re.findall(r"`([a-z.-]+)`", events)))
-    for action, by, before, becomes, events in ROW.findall(
-        (Path(__file__).parents[2] / "docs" / "cases.md").read_text()
-    )
+    for action, by, before, becomes, events in ROW.findall((ROOT / "docs" / "cases.md").read_text())
     for status in re.sub("[`,]", "", before).replace("open", OPEN).replace("any", ANY).split()
 }
 ACTIONS = sorted({action for _, action in LAW} - {"lapse"})

@@ -13,7 +13,7 @@ from contracts.filters import ANY, TYPES, EventFilter, matches
 from services.cases.subscriptions import domain, filters
 from services.cases.subscriptions.domain import Agreement, Owner
 from services.cases.work.people import applicant_of, parts_of
-from tests.unit.test_cases_domain import create_case
+from tests.support.cases.domain import create_case
 
 NOW = datetime(2026, 11, 24, 7, 15, tzinfo=UTC)
 CIVIL = Owner("civil-affairs", is_department=True)

@@ -1,11 +1,11 @@
 """The table in docs/cases.md agrees with the code for every status, action and role."""
 
 from collections import defaultdict
-from pathlib import Path
 
 from services.cases.work.states import ACTIONS, BEFORE_CORRECTION, OPEN, SAME, STATUSES, TRANSITIONS
+from tests.support.repository import ROOT
 
-PAGE = Path(__file__).parents[2] / "docs" / "cases.md"
+PAGE = ROOT / "docs" / "cases.md"
 TARGETS = {SAME: "stays", BEFORE_CORRECTION: "as before"}
 
 

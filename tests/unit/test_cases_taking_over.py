@@ -2,7 +2,6 @@
 
 import json
 from datetime import UTC, date, datetime, timedelta
-from pathlib import Path
 
 import openpyxl
 import pytest
@@ -27,6 +26,7 @@ from services.cases.taking_over.values import moment
 from services.cases.work.clock import OVERDUE, RULES
 from tests.former_systems import NOW, TABLES, FormerSystem, as_csv, when
 from tests.official_lists import as_workbook, saved
+from tests.support.repository import ROOT
 from tests.transactions import SHIPPED
 
 ACCEPT, STEPS, PAUSES, PAPERS, RESULTS = TABLES
@@ -790,7 +790,7 @@ def test_files_are_found_by_the_number_of_their_case_and_the_name_of_their_docum
 
 
 def test_the_guide_has_every_known_column_and_word_with_a_negation():
-    guide = (Path(__file__).parents[2] / "docs" / "taking-over.md").read_text()
+    guide = (ROOT / "docs" / "taking-over.md").read_text()
     columns = [name for table in COLUMNS.values() for column, names in table.items() for name in (column, *names)]
     assert [
         each for each in (*columns, *(word for words in NEGATED.values() for word in words)) if each not in guide

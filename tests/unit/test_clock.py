@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from chassis.clock import Clock
-from onehall.local.state import ROOT
+from tests.support.repository import ROOT, find_files
 
 NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
 EIGHT_HOURS = timedelta(hours=8)
@@ -122,7 +122,7 @@ def test_nobody_asks_a_machine_for_the_time() -> None:
     found = {
         str(path.relative_to(ROOT))
         for folder in ("chassis", "gateway", "services")
-        for path in (ROOT / folder).rglob("*.py")
+        for path in find_files(folder, "*.py")
         if "migrations" not in path.parts and asking.search(path.read_text(encoding="utf-8"))
     }
     assert found <= THIS_MACHINE

@@ -16,9 +16,10 @@ from cli.findings import Finding
 from onehall.local import status, supervision, watching
 from onehall.local.report import Failure
 from tests.command_line import call_command
+from tests.support.repository import ROOT, find_files
 
 CHINESE = ("zh-Hans", "zh-Hant")
-SPEAKING = [*Path("onehall/local").glob("*.py"), Path("cli/answers.py")]
+SPEAKING = [*find_files("onehall/local", "*.py"), ROOT / "cli/answers.py"]
 
 
 @pytest.mark.parametrize(

@@ -5,9 +5,8 @@ from __future__ import annotations
 import subprocess
 import sys
 import tomllib
-from pathlib import Path
 
-_ROOT = Path(__file__).resolve().parents[2]
+from tests.support.repository import ROOT
 
 _FORBIDDEN = {"chassis", "services", "gateway", "nameko", "eventlet", "sqlalchemy", "pydantic", "kombu"}
 
@@ -20,6 +19,6 @@ def test_the_command_loads_nothing_of_the_platform() -> None:
 
 def test_a_department_gets_versions_that_the_platform_takes_too() -> None:
     """`requirements.in` gives the reasons for limits on versions."""
-    package = tomllib.loads((_ROOT / "deploy" / "departments" / "pyproject.toml").read_text())
-    platform = (_ROOT / "requirements.in").read_text().splitlines()
+    package = tomllib.loads((ROOT / "deploy" / "departments" / "pyproject.toml").read_text())
+    platform = (ROOT / "requirements.in").read_text().splitlines()
     assert set(package["project"]["dependencies"]) - set(platform) == set()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -11,20 +10,13 @@ from pathlib import Path
 import pytest
 
 from deploy.check.markdown import anchors
+from tests.support.checks.markdown import FENCED, LINK, files
+from tests.support.repository import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
-
-FENCED = re.compile(r"^( *)```.*?^\1```", re.DOTALL | re.MULTILINE)
-LINK = re.compile(r"\]\(([^)\s]+)\)")
 COPIED = {"deploy/offline/README.md"}
 """Pages that are read in a folder of their own, which has the manual in `docs`, too."""
 
 MENTION = re.compile(r"(?<![\w/-])docs/[\w/-]+(?:\.md(?:#[\w-]+)?)?")
-
-
-def files(*patterns: str) -> list[str]:
-    listed = subprocess.run(["git", "ls-files", *patterns], cwd=ROOT, capture_output=True, text=True, check=True)
-    return [name for name in listed.stdout.splitlines() if (ROOT / name).is_file()]
 
 
 @cache

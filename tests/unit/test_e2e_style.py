@@ -5,11 +5,10 @@ from __future__ import annotations
 import ast
 from collections.abc import Callable, Iterator
 from functools import cache
-from pathlib import Path
 
 import pytest
 
-E2E = Path(__file__).parents[1] / "e2e"
+from tests.support.repository import ROOT, find_files
 
 Rule = Callable[[ast.Module], Iterator[ast.AST]]
 
@@ -101,7 +100,8 @@ rules = pytest.mark.parametrize("rule", EXAMPLES, ids=lambda rule: rule.__name__
 
 @cache
 def modules() -> dict[str, ast.Module]:
-    return {path.name: ast.parse(path.read_text()) for path in sorted(E2E.glob("test_*.py"))}
+    files = [*find_files("tests/e2e", "test_*.py"), *find_files("tests/support/e2e", "*.py")]
+    return {str(path.relative_to(ROOT)): ast.parse(path.read_text()) for path in files}
 
 
 @rules

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 
 import pytest
 
 from chassis import certificates
 from chassis.yaml_files import read_shipped
 from cli import endings
+from tests.support.repository import ROOT
 
-DEPARTMENTS = Path(__file__).resolve().parents[2] / "deploy/compose/departments.yml"
+DEPARTMENTS = ROOT / "deploy/compose/departments.yml"
 
 
 def named_by_doctor(monkeypatch: pytest.MonkeyPatch, settings: dict[str, str], ending_port: int) -> list[str]:

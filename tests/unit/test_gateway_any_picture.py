@@ -20,22 +20,14 @@ from gateway.files.fitting import fitted
 from gateway.files.receiving import part_name
 from gateway.files.refusal import FileRefused
 from gateway.files.store import FileStore
+from tests.support.gateway.pictures import ID, Nothing
 from tests.unit import files
 from tests.unit.gateway_fakes import FakeRpc
 from tests.unit.heic_samples import HEIC
 
 pytestmark = pytest.mark.slow
 
-ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 RED, BLUE = (200, 30, 30), (30, 60, 200)
-
-
-class Nothing:
-    """Takes the place of the virus scanner, and never finds a virus."""
-
-    async def scan(self, chunks: Any) -> None:
-        async for _ in chunks:
-            pass
 
 
 def halves(size: tuple[int, int] = (64, 48)) -> Image.Image:

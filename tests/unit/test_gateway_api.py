@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
-from functools import cache
 from typing import Any
 
 import pytest
@@ -13,10 +12,9 @@ from jsonschema import Draft202012Validator
 from jsonschema_specifications import REGISTRY
 from openapi_spec_validator import validate
 
-from gateway.api.callers import SCOPES
-from gateway.app import create_app
 from gateway.catalogue import FRESH_SECONDS, Items
-from tests.unit.gateway_fakes import CASE, ITEM, FakeRpc, bearer, make_door, make_settings
+from tests.support.gateway.api import EVERY_SCOPE, FILING, address_at, api_operations, describe
+from tests.unit.gateway_fakes import CASE, ITEM, FakeRpc, bearer, make_door
 
 PUBLIC = {
     ("GET", "/api/v1/bulletins"),
@@ -31,23 +29,6 @@ PUBLIC = {
 
 RATING = {"number": "OH-1", "score": 5, "comment": None, "at": "2026-11-01T02:03:04+00:00"}
 DIALECT = "https://json-schema.org/draft/2020-12/"
-EVERY_SCOPE = " ".join(SCOPES)
-FILING = {"item": "residence-permit", "form": {"full_name": "张三"}}
-
-
-@cache
-def describe() -> dict[str, Any]:
-    return create_app(make_settings(), FakeRpc()).openapi()
-
-
-def api_operations() -> Iterator[tuple[str, str, dict[str, Any]]]:
-    for path, operations in describe()["paths"].items():
-        for method, operation in operations.items():
-            yield method.upper(), path, operation
-
-
-def address_at(path: str) -> str:
-    return re.sub(r"{\w+}", "1", path)
 
 
 @pytest.mark.slow

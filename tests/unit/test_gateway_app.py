@@ -12,9 +12,9 @@ from contracts.actors import OWN_CLIENTS
 from gateway.languages import LANGUAGES
 from gateway.pages.templates import STATIC
 from gateway.places import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE, WEB_PLACE
+from tests.support.gateway.channels import EMPTY, PAGE, at, forgotten, session_of
 from tests.unit.applicants import KeptDraft, submit
 from tests.unit.gateway_fakes import BASE, FILE, ITEM, Door, FakeRpc, make_door, make_token
-from tests.unit.test_gateway_places import EMPTY, PAGE, at, forgotten, session_of
 
 JSON = {"Accept": "application/json"}
 SESSION = {"identity.get_web_session": session_of("app") | {"client": "app-pages"}}

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 
 from gateway.languages import CATALOGUES
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.counter import ANSWERS, FORM, serving
+from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft
 from tests.unit.gateway_fakes import CASE, FILE, ITEM, NAME
-from tests.unit.test_gateway_counter import ANSWERS, FORM, serving
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import at, session_of
 
 say = CATALOGUES["en"]
 AT = "2026-11-24T02:00:00Z"

@@ -8,8 +8,8 @@ import pytest
 
 from contracts.errors import NotFound, SessionEnded
 from gateway.pages.phone_tickets import Ticket
+from tests.support.gateway.channels import at, session_of
 from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, documents_of
-from tests.unit.test_gateway_places import at, session_of
 
 FILE = {"id": "file-0001", "status": "clean", "name": "张三.jpg"}
 PAPERS = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILE]})

@@ -6,20 +6,7 @@ import pytest
 from PIL import ExifTags, Image, PngImagePlugin
 
 from gateway.files.camera_data import only_pixels, without_camera_data
-
-PLACE = {1: "N", 2: (30.0, 27.0, 12.0), 3: "E", 4: (106.0, 38.0, 3.0)}
-
-
-def taken(kind, **more):
-    """Return a picture in the form in which a phone saves it. It is turned on its side, and its data name the place and
-    the device."""
-    exif = Image.Exif()
-    exif[ExifTags.Base.Orientation] = 6
-    exif[ExifTags.Base.Model] = "Telephone 12"
-    exif.get_ifd(ExifTags.IFD.GPSInfo).update(PLACE)
-    file = io.BytesIO()
-    Image.linear_gradient("L").convert("RGB").save(file, kind, exif=exif, **more)
-    return file
+from tests.support.gateway.pictures import taken
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG"])

@@ -13,8 +13,8 @@ from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailab
 from gateway import case_rows as rows
 from gateway.languages import CATALOGUES
 from gateway.spreadsheets import FORMULA
+from tests.support.gateway.sessions import EMPTY, signed_in
 from tests.unit.gateway_fakes import CASE, NAME, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_pages import EMPTY, signed_in
 from tests.workbooks import opened
 
 NUMBER = "202603020000000015"

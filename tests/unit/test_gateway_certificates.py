@@ -7,10 +7,10 @@ import pytest
 from contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
 from gateway.languages import CATALOGUES
 from services.cases.catalogue.files import shipped
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.results import NUMBER, RESULT
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import NAME, FakeRpc, make_door
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import at, session_of
-from tests.unit.test_gateway_results import NUMBER, RESULT
 
 EN = {"Accept-Language": "en", "Accept": "text/html"}
 PERMIT = shipped().get("residence-permit").description

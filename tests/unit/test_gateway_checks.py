@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from tests.support.gateway.evidence import FETCHING_FILE, case_page
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import CASE, NAME
-from tests.unit.test_gateway_evidence import FETCHING_FILE, case_page
-from tests.unit.test_gateway_pages import signed_in
 
 
 def field(outcome: str, said: str | None, found: str | None, name: str = "since") -> dict[str, Any]:

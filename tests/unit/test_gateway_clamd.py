@@ -17,10 +17,10 @@ from gateway.files.scanner import Clamd, ScannerAway
 from gateway.files.zips import MOST_UNPACKED
 from onehall.local.virus_scanner import EICAR
 from tests.processes import wait_until
+from tests.support.repository import ROOT
 from tests.unit import files
 from tests.unit.files import MEGABYTE, PDF
 
-ROOT = Path(__file__).resolve().parents[2]
 DAEMON = Path("/usr/sbin/clamd")
 STREAM_LIMIT = 2 * MEGABYTE
 SCAN_LIMIT = 3 * MEGABYTE

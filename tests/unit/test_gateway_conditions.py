@@ -13,9 +13,9 @@ from gateway.pages.forms import FilledForm
 from gateway.pages.templates import kept
 from services.cases import forms
 from services.cases.catalogue.files import shipped
+from tests.support.gateway.channels import visiting
 from tests.unit.applicants import KEY, KeptDraft, answer
 from tests.unit.gateway_fakes import CASE, FILE, FakeRpc, documents_of, make_door, web_session
-from tests.unit.test_gateway_places import visiting
 
 EN = CATALOGUES["en"]
 ITEM = shipped().get("elderly-card").description

@@ -11,9 +11,9 @@ from contracts.errors import NotFound
 from gateway.languages import CATALOGUES
 from gateway.pages.filing import confirmation
 from services.cases.catalogue.files import shipped
+from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft
 from tests.unit.gateway_fakes import ID_NUMBER, NAME
-from tests.unit.test_gateway_pages import signed_in
 
 BIRTH = shipped().get("birth").description
 KNOWN = {name: value for name, value in BIRTH["example"].items() if name not in BIRTH["confirmation"]["asks"]}

@@ -10,10 +10,10 @@ from starlette.datastructures import FormData
 from gateway.languages import CATALOGUES
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from services.cases.catalogue.files import shipped
+from tests.support.gateway.channels import visiting
+from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import EN, KEY, KeptDraft, submit
 from tests.unit.gateway_fakes import documents_of
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import visiting
 
 say = CATALOGUES["en"]
 BIRTH = shipped().get("birth").description

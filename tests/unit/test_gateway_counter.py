@@ -17,34 +17,16 @@ from contracts.errors import (
     SessionEnded,
     TooManyAttempts,
 )
-from contracts.id_numbers import with_check_digit
 from contracts.identity_documents import recognized
 from gateway.pages.counter.cards import number_in
+from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft
-from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, documents_of, make_door, make_token
+from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, documents_of, make_token
 
 NUMBER = "11010519491231002X"
-ANOTHER = with_check_digit("11010118900101001")
 MATTER = {"item": ITEM["code"], "item_name": ITEM["name"], "number": "OH-1", "on": None, "status": "submitted"}
 PAPERS = [{"code": "lease", "name": {"en": "Lease"}}]
-FORM = f"/hall/visit/drafts/{KEY}/form"
 NAMELESS = Fault(pointer="/name", rule="required", value=None)
-ANSWERS = {"full_name": "张三", "ground": "home"}
-
-
-def serving(**answers: Any) -> tuple[FakeRpc, Door]:
-    """Return the RPC object, and the client of a clerk at the hall. The clerk serves a person whose card was read."""
-    of_clerk = make_token(client_id="hall", channel="hall", sub="clerk-1", roles=["clerk"])
-    of_person = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
-    session = {"client": "hall", "access_token": of_clerk, "name": "王芳", "locale": None, "language_chosen": True}
-    visit = {"access_token": of_person, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
-    known = {"identity.get_web_session": session, "identity.get_visit": visit, "identity.end_visit": None}
-    filed = {"cases.get_counter": [], "cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.get_case_file": FILE}
-    rpc = FakeRpc({**known, **filed, "cases.get_item": ITEM, **answers})
-    door = make_door(rpc)
-    door.cookies.set("onehall_hall", "s-1")
-    door.cookies.set("onehall_visit", "v-1")
-    return rpc, door
 
 
 def in_whose_name(rpc: FakeRpc, method: str) -> list[tuple[str, str | None]]:
@@ -188,12 +170,6 @@ def test_a_case_that_has_moved_on_is_told() -> None:
     page = door.post("/hall/visit/cases/OH-1/next", data={"action": "accept"}, headers=EN)
     assert page.status_code == 409
     assert "This application has changed, so nothing was done." in page.text
-
-
-def filing(rpc: FakeRpc, door: Door, **typed: Any) -> Any:
-    page = door.get(FORM, headers=EN)
-    assert page.status_code == 200
-    return door.post(FORM, data=Filled(page.text).fields | ANSWERS | typed, headers=EN)
 
 
 def test_a_form_is_filed_for_the_person_and_accepted_by_the_clerk() -> None:

@@ -13,9 +13,9 @@ from gateway.files.checking import Checker
 from gateway.files.receiving import part_name
 from gateway.files.store import FileStore
 from gateway.languages import CATALOGUES
+from tests.support.gateway.pictures import ID, Nothing
 from tests.unit.files import packed_pdf, stream, written_pdf
 from tests.unit.gateway_fakes import FakeRpc
-from tests.unit.test_gateway_any_picture import ID, Nothing
 
 PAGES = b"<</Type/Pages/Kids[3 0 R]/Count 1>>"
 PAGE = b"<</Type/Page/Parent 2 0 R/MediaBox[0 0 300 200]/Contents 4 0 R%s>>"

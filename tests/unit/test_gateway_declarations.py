@@ -11,11 +11,11 @@ from contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
 from gateway.languages import CATALOGUES
 from gateway.places import KIOSK_PLACE, VISIT_PLACE
 from services.cases.declarations.domain import WORDS
+from tests.support.gateway.channels import at, session_of, visiting
+from tests.support.gateway.joint_cases import JOINT
+from tests.support.gateway.sessions import acting, signed_in
 from tests.unit.applicants import KEY, KeptDraft, submit
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM, NAME, FakeRpc, bearer, documents_of, make_door
-from tests.unit.test_gateway_joint import JOINT
-from tests.unit.test_gateway_pages import acting, signed_in
-from tests.unit.test_gateway_places import at, session_of, visiting
 
 say = CATALOGUES["en"]
 ENGLISH = {"Accept-Language": "en"}

@@ -12,13 +12,13 @@ import pytest
 from gateway.languages import CATALOGUES
 from gateway.pages.templates import dial
 from services.cases.catalogue.files import shipped
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.counter import ANOTHER, serving
+from tests.support.gateway.registration import FORM, PASSWORD, SESSION, registering
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.staff_case import staff
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft, submit
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, Door, documents_of
-from tests.unit.test_gateway_counter import ANOTHER, serving
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import at, session_of
-from tests.unit.test_gateway_registering import FORM, PASSWORD, SESSION, registering
-from tests.unit.test_gateway_staff_case import staff
 
 say = CATALOGUES["en"]
 CARD = shipped().get("elderly-card").description

@@ -12,6 +12,9 @@ from gateway.languages import CATALOGUES
 from gateway.places import KIOSK_PLACE, VISIT_PLACE
 from services.cases.evidence import domain
 from services.cases.evidence.unused_consents import REASONS
+from tests.support.gateway.channels import at, session_of, visiting
+from tests.support.gateway.evidence import ASKED_FILES, ENGLISH, FETCHING, FETCHING_FILE, PERMIT, case_page
+from tests.support.gateway.sessions import acting, signed_in
 from tests.unit.applicants import KEY, KeptDraft, submit
 from tests.unit.gateway_fakes import (
     ACCOUNT,
@@ -19,7 +22,6 @@ from tests.unit.gateway_fakes import (
     EVIDENCE,
     FILE,
     ID_NUMBER,
-    ITEM,
     NAME,
     Door,
     FakeRpc,
@@ -27,29 +29,7 @@ from tests.unit.gateway_fakes import (
     documents_of,
     make_door,
 )
-from tests.unit.test_gateway_pages import acting, signed_in
-from tests.unit.test_gateway_places import at, session_of, visiting
 
-PERMIT = {"zh-Hans": "居住证", "zh-Hant": "居住證", "en": "Permit card"}
-DOCUMENT = {
-    "code": "permit",
-    "name": PERMIT,
-    "required": False,
-    "source": "department",
-    "keys": {"full_name": "full_name", "since": "since"},
-}
-OFFERED = {
-    "document": "permit",
-    "name": PERMIT,
-    "paper": "permit-card",
-    "source_kind": "department",
-    "source": "civil-affairs",
-    "source_name": None,
-    "keys": ["full_name"],
-}
-FETCHING = ITEM | {"documents": [DOCUMENT], "fetched": [OFFERED]}
-ASKED_FILES = {"code": "permit", "types": ["pdf"]}
-FETCHING_FILE = FILE | {"item": FETCHING, "actions": [], "documents": documents_of(ASKED_FILES)}
 LABELS = {
     "full_name": {"title": {"zh-Hans": "姓名", "zh-Hant": "姓名", "en": "Full name"}, "values": {}},
     "ground": {"title": NAME, "values": {"home": {"zh-Hans": "住所", "zh-Hant": "住所", "en": "A home"}}},
@@ -82,29 +62,7 @@ REQUEST = {
 }
 HANDED_IN = {"id": "f-1", "name": "a.pdf", "length": 1, "received": 1, "status": "clean", "fault": None}
 say = CATALOGUES["en"]
-ENGLISH = {"Accept-Language": "en"}
 OFFICER: dict[str, Any] = {"roles": ["officer"], "department": "civil-affairs"}
-
-
-def case_page(
-    status: str,
-    *,
-    case: dict[str, Any] | None = None,
-    roles: tuple[str, ...] = (),
-    history: Any = FILE["history"],
-    documents: Any = FETCHING_FILE["documents"],
-    **of: Any,
-) -> str:
-    file = FETCHING_FILE | {
-        "history": history,
-        "documents": documents,
-        "case": CASE | {"applicant": "sub-1"} | (case or {}),
-        "evidence": [EVIDENCE | {"status": status, "may": []} | of],
-    }
-    rpc, door = signed_in({"cases.get_case_file": file}, roles=list(roles))
-    page = door.get("/cases/OH-1", headers=ENGLISH).text
-    assert len(rpc.of("cases.get_case_file")) == len([name for name, _, _ in rpc.calls if name.startswith("cases.")])
-    return page
 
 
 @pytest.mark.parametrize("status", domain.STATUSES)

@@ -8,9 +8,9 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.pages.fetching import MOST_LOOKS
+from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import KEY, KeptDraft
 from tests.unit.gateway_fakes import ID_NUMBER, NAME
-from tests.unit.test_gateway_pages import signed_in
 
 REGISTER: dict[str, Any] = {
     "id": "e-1",

@@ -12,10 +12,10 @@ from contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from gateway.languages import CATALOGUES
 from gateway.pages.filing import opened
 from services.cases.catalogue.files import shipped
+from tests.support.gateway.channels import at, session_of, visiting
+from tests.support.gateway.sessions import acting, signed_in
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft, answer, submit
 from tests.unit.gateway_fakes import ITEM, documents_of
-from tests.unit.test_gateway_pages import acting, signed_in
-from tests.unit.test_gateway_places import at, session_of, visiting
 
 say = CATALOGUES["en"]
 PERMIT = shipped().get("residence-permit").description

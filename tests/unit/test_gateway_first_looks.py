@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import RATED, SHOWN, FakeRpc, listed, make_door
-from tests.unit.test_gateway_pages import signed_in
 
 NOTHING: dict[str, Any] = {"items": [], "next": None, "departments": [], "topics": []}
 PROMISE = "Thank you. You will get an answer by"

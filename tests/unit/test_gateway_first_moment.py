@@ -7,9 +7,9 @@ import pytest
 
 from gateway.pages import first_moment
 from gateway.pages.unsent import SEEN_AT
+from tests.support.gateway.form_recovery import HTML as AT_ONCE
+from tests.support.gateway.form_recovery import Browser, Identity, filled_form
 from tests.unit.gateway_fakes import BASE, FILE
-from tests.unit.test_gateway_unsent import HTML as AT_ONCE
-from tests.unit.test_gateway_unsent import Browser, Identity, filled_form
 
 HTML = AT_ONCE | {"User-Agent": "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 CASE, ACTIONS = "/cases/OH-1", "/cases/OH-1/actions"

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from contracts import errors
+from tests.support.gateway.api import EVERY_SCOPE, FILING, address_at, api_operations, describe
 from tests.unit.gateway_fakes import CASE, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_api import EVERY_SCOPE, FILING, address_at, api_operations, describe
 
 ENGLISH = {"Accept-Language": "en", "Content-Type": "application/json"}
 TEXT = json.dumps(FILING, ensure_ascii=False)

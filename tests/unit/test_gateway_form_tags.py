@@ -4,7 +4,6 @@ have typed."""
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
@@ -12,11 +11,11 @@ from contracts.errors import Fault, InvalidInput
 from gateway.languages import CATALOGUES
 from gateway.limits import MAX_MESSAGE
 from gateway.pages import postal_address
-from gateway.pages import templates as templating
 from gateway.pages.form_tags import marked, with_languages, with_lengths
 from services.identity.postal import domain
+from tests.support.gateway.sessions import signed_in
+from tests.support.repository import find_files
 from tests.unit.gateway_fakes import FakeRpc, make_door
-from tests.unit.test_gateway_pages import signed_in
 
 LANGUAGES = '<ul class="oh-languages"><li><a href="?lang=en" lang="en" hreflang="en">English</a></li></ul>'
 NOTE = (
@@ -126,8 +125,8 @@ def test_what_was_pasted_is_all_there_and_nothing_cuts_it() -> None:
 
 
 def test_no_field_cuts_off_what_is_typed() -> None:
-    templates = Path(templating.__file__).parents[1] / "templates"
-    assert [path.name for path in templates.glob("*.html") if " maxlength=" in path.read_text()] == []
+    templates = find_files("gateway/templates", "*.html")
+    assert [path.name for path in templates if " maxlength=" in path.read_text()] == []
 
 
 def test_the_postal_address_has_the_limits_of_identity() -> None:

@@ -7,10 +7,10 @@ import re
 
 from contracts.errors import Fault, InvalidInput
 from gateway.languages import CATALOGUES
+from tests.support.gateway.results import NUMBER, RESULT, SUM, VERIFIED
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
 from tests.unit.gateway_fakes import CASE, FILE, ITEM
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_results import NUMBER, RESULT, SUM, VERIFIED
-from tests.unit.test_gateway_staff_case import ENGLISH, PAGE, SENT_TO, staff
 
 say = CATALOGUES["en"]
 

@@ -9,8 +9,8 @@ import pytest
 from contracts.errors import NotFound
 from gateway.app import ADDRESSES
 from gateway.sessions import KIOSK, WEB
+from tests.support.gateway.oauth import answer_token, sign_in
 from tests.unit.gateway_fakes import BASE, FakeRpc, bearer, make_door, web_session
-from tests.unit.test_gateway_oauth import answer_token, sign_in
 
 PAGE = {"Accept": "text/html"}
 VARYING = ("x-request-id", "traceparent", "set-cookie")

@@ -12,8 +12,8 @@ import pytest
 
 from gateway.languages import CATALOGUES
 from services.cases.catalogue.themes import LIFE_EVENTS
+from tests.support.gateway.sessions import EMPTY, signed_in
 from tests.unit.gateway_fakes import CASE, NAME, NO_CASES, FakeRpc, make_door
-from tests.unit.test_gateway_pages import EMPTY, signed_in
 
 say = CATALOGUES["en"]
 CARD = {"zh-Hans": "老年人优待证申领", "zh-Hant": "老年人優待證申領", "en": "Elderly concession card"}

@@ -14,8 +14,8 @@ from gateway.problems import PROBLEM_OF_ERROR
 from gateway.rpc.calls import InternalError
 from gateway.security import MAX_BODY, MAX_HEADERS
 from gateway.tokens import InsufficientScope, TokenRefused
+from tests.support.gateway.channels import at, forgotten, session_of
 from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, addresses_for_people, make_door, make_settings
-from tests.unit.test_gateway_places import at, forgotten, session_of
 
 PAGE = {"Accept": "text/html", "Sec-Fetch-Site": "same-origin"}
 NO_CONTENT = 204

@@ -10,14 +10,12 @@ import pytest
 
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.pages.kiosk.start import CHOICES
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.kiosk import NUMBER, OWN, PAGE, signed_in
 from tests.unit.gateway_fakes import CASE, FILE, NAME, Door, FakeRpc
-from tests.unit.test_gateway_places import at, session_of
 
-PAGE = {"Accept": "text/html", "Accept-Language": "en", "Sec-Fetch-Site": "same-origin"}
-NUMBER = "202612220000000030"
 NEXT = "/kiosk/cases"
 SIGN_IN, CODE = "/kiosk/sign-in", "/kiosk/sign-in/code"
-OWN = {"number": NUMBER, "applicant": "sub-1"}
 ROW = CASE | OWN | {"result": None}
 WAITING = {
     "kind": "correct",
@@ -36,11 +34,6 @@ def signing_in(**answers: Any) -> tuple[FakeRpc, Door]:
     sent = door.post(SIGN_IN, data={"phone": "138 1234 5678", "next": NEXT}, headers=PAGE)
     assert sent.headers["location"] == CODE
     return rpc, door
-
-
-def signed_in(**answers: Any) -> tuple[FakeRpc, Door]:
-    mine = FILE | {"case": CASE | OWN}
-    return at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), "cases.get_case_file": mine} | answers)
 
 
 def test_phone_code_and_end_lead_on_to_what_was_chosen() -> None:

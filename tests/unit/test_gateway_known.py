@@ -3,11 +3,11 @@ confirmed account."""
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.support.repository import find_files
 from tests.unit.gateway_fakes import ACCOUNT, CASE, FILE, FakeRpc, bearer, make_door, web_session
 
 KNOWN = {"answers": {"full_name": "张三"}, "sources": {"full_name": "account"}}
@@ -66,10 +66,10 @@ def test_each_form_goes_with_the_account(address: str, body: Any, call: str) -> 
 
 def test_no_page_files_a_form_without_the_account() -> None:
     """If somebody adds another way to file, this test finds it."""
-    for path in Path("gateway").rglob("*.py"):
-        text = path.read_text(encoding="utf-8")
-        if '"cases.submit_' in text:
-            assert "filing_options" in text or "account_of" in text, path
+    sources = {path: path.read_text(encoding="utf-8") for path in find_files("gateway", "*.py")}
+    filing = {path: text for path, text in sources.items() if "cases.submit_" in text}
+    assert filing
+    assert [path for path, text in filing.items() if "filing_options" not in text and "account_of" not in text] == []
 
 
 def test_an_officer_sees_which_answers_differ_and_the_applicant_does_not() -> None:

@@ -54,12 +54,13 @@ from services.rating.encounters import bursts
 from services.rating.rectifications import domain as rectifications
 from services.rating.rectifications.domain import STEPS
 from services.rating.saying.grouping import MESSAGES, RATINGS
+from tests.support.repository import ROOT, find_files
 
 ABOUT = (("help", about.HELP), ("privacy", about.PRIVACY), ("accessibility", about.ACCESSIBILITY))
 RESULT_STATUSES = (results.VALID, results.EXPIRED, results.SUPERSEDED, results.REVOKED)
 
 ITEM_SCHEMA = Path("services/cases/catalogue/item-schema.yaml")
-GATEWAY = Path(__file__).parents[2] / "gateway"
+GATEWAY = ROOT / "gateway"
 FINDINGS = (
     *(f"{mending.SLOW}-{who}" for who in (mending.STAFF, mending.APPLICANT, mending.DEPARTMENT, mending.REGISTER)),
     *(mending.MISSING, mending.NOT_ACCEPTED, mending.COUNTER, "search"),
@@ -117,7 +118,8 @@ OFFICE_WORD = re.compile("办件|受理|办结|补正|申报|主体|辦件|辦�
 
 
 def sources() -> str:
-    return "\n".join(path.read_text() for path in chain(GATEWAY.rglob("templates/*.html"), GATEWAY.rglob("*.py")))
+    files = chain(find_files("gateway/templates", "*.html"), find_files("gateway", "*.py"))
+    return "\n".join(path.read_text() for path in files)
 
 
 def test_all_languages_have_the_same_keys() -> None:
@@ -297,6 +299,6 @@ def test_the_city_of_a_time_zone_is_named_in_chinese(zone: str) -> None:
 
 
 def test_a_counter_has_one_name_in_traditional_characters() -> None:
-    catalogues = Path("gateway/locales/zh-Hant").glob("*.po")
+    catalogues = find_files("gateway/locales/zh-Hant", "*.po")
     for path in (*catalogues, Path("services/notify/templates/zh-Hant.yaml")):
         assert not re.search("櫃[檯台位]", path.read_text(encoding="utf-8")), path.name

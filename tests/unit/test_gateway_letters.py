@@ -19,9 +19,9 @@ from gateway.pages import letters as pages
 from gateway.pages import preferences
 from services.notify.choices import topics
 from services.notify.letters import domain
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import FakeRpc, web_session
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import at, session_of
 
 NAME = {"zh-Hans": "市民中心", "zh-Hant": "市民中心", "en": "Civic Centre hall"}
 CHINESE = {

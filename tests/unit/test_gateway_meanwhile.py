@@ -22,10 +22,10 @@ from contracts.errors import (
 )
 from gateway.languages import CATALOGUES, LANGUAGES
 from gateway.pages.meanwhile import READ, compare, marks_of
+from tests.support.gateway.department_messages import FOUND, OF_PARKS, SEEN_BY_OFFICER
+from tests.support.gateway.ratings import FOUND as RECTIFICATION
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import FILE, Door, FakeRpc
-from tests.unit.test_gateway_department_messages import FOUND, OF_PARKS, SEEN_BY_OFFICER
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_rectifications import FOUND as RECTIFICATION
 
 say = CATALOGUES["zh-Hans"]
 ID = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"

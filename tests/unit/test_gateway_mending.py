@@ -7,9 +7,9 @@ import pytest
 
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests import workbooks
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.statistics import FIGURES
 from tests.unit.gateway_fakes import NAME, Door, FakeRpc
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_statistics import FIGURES
 
 STEP = {"zh-Hans": "审核居住情况", "zh-Hant": "審核居住情況", "en": "Checking the residence"}
 PHOTO = {"zh-Hans": "申请人照片", "zh-Hant": "申請人相片", "en": "Photo of the applicant"}

@@ -7,8 +7,8 @@ import pytest
 from contracts.errors import Fault, InvalidInput
 from gateway.languages import CATALOGUES, LANGUAGES
 from gateway.pages.next_step import Shown, next_step
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
 from tests.unit.gateway_fakes import CASE, FILE, ITEM
-from tests.unit.test_gateway_staff_case import ENGLISH, PAGE, SENT_TO, staff
 
 say = CATALOGUES["en"]
 PERMIT = {"name": ITEM["name"], "electronic": True, "replaces_by": ["id_number"]}

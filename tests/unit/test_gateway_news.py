@@ -18,9 +18,9 @@ from gateway.news.listeners import MOST_OF_A_SESSION, Listener, Listeners, TooMa
 from gateway.news.streams import BEAT, OVER, news_for
 from gateway.pages import news
 from gateway.rpc.calls import ConnectionLost
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.sessions import EMPTY, signed_in
 from tests.unit.gateway_fakes import FILE
-from tests.unit.test_gateway_pages import EMPTY, signed_in
-from tests.unit.test_gateway_places import session_of
 
 EVENT = json.loads(Path("tests/contract/golden/case.accepted.json").read_text())
 SECONDS = 30

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
-from urllib.parse import parse_qs, quote, urlsplit
+from urllib.parse import parse_qs, quote
 
 import pytest
 
@@ -13,7 +13,8 @@ from gateway.pages.entrances import challenge_of
 from gateway.pages.targets import local_path
 from gateway.pages.templates import kept
 from services.identity.oauth.claims import CLAIMS
-from tests.unit.gateway_fakes import BASE, FakeRpc, answer_jwks, make_door, web_session
+from tests.support.gateway.oauth import answer_token, sign_in
+from tests.unit.gateway_fakes import BASE, FakeRpc, make_door, web_session
 
 QUERY = "client_id=rp&redirect_uri=http%3A%2F%2F127.0.0.1%3A9555%2Fcallback&scope=a%20b&state=%22%3E%3Cb%3E"
 CALLBACK = "http://127.0.0.1:9555/callback"
@@ -338,19 +339,6 @@ def test_nobody_is_sent_to_another_site(address: str | None) -> None:
 @pytest.mark.parametrize("address", ["/cases", "/cases/OH-1?a=b", "/items/x/apply", "/oauth/authorize?a=b"])
 def test_our_own_pages_are_come_back_to(address: str) -> None:
     assert local_path(address) == address
-
-
-def sign_in(rpc: FakeRpc, door: Any, page: str = "/cases") -> Any:
-    """Begin to sign in at the web channel, in order to see a page. Return the parameters of the request to the
-    provider."""
-    start = door.get(f"/login/start?next={quote(page)}")
-    return {name: values[0] for name, values in parse_qs(urlsplit(start.headers["location"]).query).items()}
-
-
-def answer_token(endpoint: str, *_: Any) -> dict[str, Any]:
-    if endpoint == "jwks":
-        return answer_jwks()
-    return {"status": 200, "headers": [], "body": '{"access_token": "t", "refresh_token": "r"}'}
 
 
 def test_the_web_channel_is_a_client_like_any_other() -> None:

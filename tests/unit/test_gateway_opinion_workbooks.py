@@ -10,9 +10,9 @@ import pytest
 from contracts.errors import NotPermitted, ServiceUnavailable
 from gateway.pages import opinion_workbooks
 from tests import workbooks
+from tests.support.gateway.department_messages import MESSAGE
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import ITEM
-from tests.unit.test_gateway_department_messages import MESSAGE
-from tests.unit.test_gateway_pages import signed_in
 
 RATED = {"item": ITEM["code"], "score": 2, "reasons": ["long-wait"], "month": "2026-11"}
 ANONYMOUS = RATED | {"id": "a1", "hall": None, "place_name": None, "window": "7", "comment": "=1+1"}

@@ -11,8 +11,8 @@ from chassis import clock
 from contracts.errors import ActionNotAllowed, SessionEnded
 from gateway.files.receiving import part_name
 from gateway.pages.other_browser import MINUTES
+from tests.support.gateway.results import PRINTED, RESULT
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
-from tests.unit.test_gateway_results import PRINTED, RESULT
 
 ANDROID = "Mozilla/5.0 (Linux; Android 15; PJZ110) AppleWebKit/537.36 Chrome/130.0 Mobile Safari/537.36"
 WECHAT = f"{ANDROID} MMWEBID/72 MicroMessenger/8.0.55.2780(0x28003731) WeChat/arm64 NetType/WIFI"

@@ -10,8 +10,8 @@ import pytest
 
 from contracts.errors import NotFound, NotPermitted
 from gateway.rpc.calls import InternalError
+from tests.support.gateway.sessions import MANDATE, acting_for, signed_in
 from tests.unit.gateway_fakes import FakeRpc, make_door, web_session
-from tests.unit.test_gateway_pages import MANDATE, acting_for, signed_in
 
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}
 SIGN_IN = re.compile(r'href="(/[\w/]*login[^"]*)"[^>]*>Sign in with another account')

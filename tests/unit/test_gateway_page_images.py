@@ -17,20 +17,11 @@ from gateway.files.page_images import WIDEST, page_image, pictured
 from gateway.files.receiving import part_name
 from gateway.files.refusal import FileRefused
 from gateway.files.store import FileStore
+from tests.support.gateway.pdf_samples import BLUE, GREEN, ID, RED, pdf
 from tests.unit import files
 from tests.unit.files import stream, written_pdf
 
 pytestmark = pytest.mark.slow
-
-ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
-RED, GREEN, BLUE = (200, 30, 30), (30, 160, 60), (30, 60, 200)
-
-
-def pdf(*colours: tuple[int, int, int], size: tuple[int, int] = (210, 297)) -> bytes:
-    made = io.BytesIO()
-    first, *others = (Image.new("RGB", size, colour) for colour in colours)
-    first.save(made, "PDF", save_all=True, append_images=others)
-    return made.getvalue()
 
 
 @pytest.fixture

@@ -27,6 +27,7 @@ from gateway.pages.form_fields import value_of
 from gateway.rpc.calls import Call
 from services.cases import forms
 from services.rating import domain
+from tests.support.gateway.sessions import EMPTY, MANDATE, acting, acting_for, signed_in
 from tests.unit.applicants import KEY, KeptDraft, answer, submit
 from tests.unit.gateway_fakes import (
     BASE,
@@ -47,25 +48,16 @@ from tests.unit.gateway_fakes import (
     documents_of,
     listed,
     make_door,
-    make_token,
     web_session,
 )
 
 CLOSED = CASE | {"status": "closed", "decision": "approved"}
-EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 RATING_ANSWERS = {
     "cases.get_encounters": SHOWN,
     "rating.list_encounters": listed(UNRATED),
     "rating.rate_encounter": RATING,
 }
 BROWSER = {"Accept": "text/html"}
-
-
-def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, Door]:
-    rpc = FakeRpc({"identity.get_web_session": web_session(**claims), "cases.get_item": ITEM, **answers})
-    door = make_door(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
 
 
 @pytest.mark.parametrize(
@@ -658,25 +650,6 @@ def test_a_name_with_braces_is_shown_as_it_is() -> None:
     odd = LOOK | {"role": "client", "department": None, "client": "{0.__class__}<b>"}
     _, door = signed_in({"cases.get_called": {}, "identity.list_access_log": {"items": [odd], "next": None}})
     assert "{0.__class__}&lt;b&gt;" in door.get("/account/access-log").text
-
-
-MANDATE = {
-    "id": "m-1", "kind": "authorisation", "name": "陈晓明", "item": "residence-permit", "number": None,
-    "status": "live", "created_at": "2026-11-01T02:03:04Z", "ends_at": "2026-12-01T02:03:04Z", "ended_by": None,
-}  # fmt: skip
-
-
-def acting_for(item: str | None = "residence-permit", number: str | None = None) -> dict[str, Any]:
-    limit = {"item": item} if item else {"case": number}
-    details = [{"type": "urn:onehall:mandate"} | limit]
-    token = make_token(sub="principal", client_id="web", act={"sub": "sub-1"}, authorization_details=details)
-    return {"access_token": token, "name": "陈晓明", "item": item, "number": number}
-
-
-def acting(answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
-    rpc, door = signed_in({"identity.get_acting": acting_for(), "cases.list_cases": EMPTY, **answers})
-    door.cookies.set("onehall_acting", "m-1")
-    return rpc, door
 
 
 def test_who_begins_to_act_for_somebody_sees_it_on_every_page_until_they_stop() -> None:

@@ -12,9 +12,9 @@ from contracts.errors import NotFound
 from gateway.files import apart
 from gateway.files.made import SECONDS, MadePictures
 from gateway.files.receiving import part_name
+from tests.support.gateway.pdf_samples import GREEN, ID, RED, pdf
 from tests.unit import files
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
-from tests.unit.test_gateway_page_images import GREEN, ID, RED, pdf
 
 PAGES = f"/documents/{ID}/pages"
 

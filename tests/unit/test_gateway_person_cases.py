@@ -6,9 +6,9 @@ import re
 import pytest
 
 from contracts.errors import Fault, InvalidInput, TooManyAttempts
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.staff_admin import POSTED
 from tests.unit.gateway_fakes import CASE, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_staff import POSTED
 
 NUMBER = "110101189001017116"
 OFFICER = {"roles": ["officer"], "department": "civil-affairs"}

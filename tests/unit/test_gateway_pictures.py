@@ -10,11 +10,10 @@ from PIL import Image
 from contracts.errors import NotFound, TooManyAttempts
 from contracts.files import MAX_BYTES
 from gateway.files.checking import Checker
-from tests.unit.gateway_fakes import SHOWN, UNRATED, FakeRpc, bearer, listed, make_door
-from tests.unit.test_gateway_camera_data import taken
-from tests.unit.test_gateway_department_messages import FOUND, THREAD
-from tests.unit.test_gateway_pages import web_session
-from tests.unit.test_gateway_rate import FORM, GIVEN
+from tests.support.gateway.department_messages import FOUND, THREAD
+from tests.support.gateway.pictures import taken
+from tests.support.gateway.ratings import FORM, GIVEN
+from tests.unit.gateway_fakes import SHOWN, UNRATED, FakeRpc, bearer, listed, make_door, web_session
 
 IDS = [f"{number:08}-0000-4000-8000-000000000000" for number in range(1, 9)]
 ENGLISH = {"Accept-Language": "en", "Accept": "text/html"}

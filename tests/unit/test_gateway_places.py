@@ -12,12 +12,11 @@ import pytest
 from contracts.errors import InvalidInput, NotFound, SessionEnded, TooManyAttempts
 from gateway.languages import CATALOGUES
 from gateway.pages.idle_time import ANSWER_SECONDS, FORM_SECONDS, SECONDS
+from tests.support.gateway.channels import PAGE, at, forgotten, session_of, visiting
 from tests.unit.applicants import KEY, KeptDraft, answer, submit
-from tests.unit.gateway_fakes import BASE, CASE, FILE, ITEM, Door, FakeRpc, answer_jwks, make_door, make_token
+from tests.unit.gateway_fakes import BASE, CASE, FILE, ITEM, Door, FakeRpc, answer_jwks, make_door
 
-EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 CLOSED = FILE | {"case": CASE | {"status": "closed", "decision": "approved"}, "actions": []}
-PAGE = {"Accept": "text/html", "Accept-Language": "en"}
 ELSEWHERE = {"Sec-Fetch-Site": "cross-site"}
 DEVICE = {
     "device_code": "secret-device-code",
@@ -39,11 +38,6 @@ CONFIRM = {
 }
 
 
-def session_of(channel: str, **claims: Any) -> dict[str, Any]:
-    token = make_token(client_id=channel, channel=channel, **claims)
-    return {"client": channel, "access_token": token, "name": "张三", "locale": None, "language_chosen": True}
-
-
 def provider(**bodies: Any) -> Any:
     """Return a function that answers for the OAuth provider. `bodies` maps the names of endpoints to the JSON that they
     return. All other endpoints return the published keys."""
@@ -54,19 +48,6 @@ def provider(**bodies: Any) -> Any:
         return {"status": 200, "headers": [], "body": json.dumps(bodies[endpoint])}
 
     return answer
-
-
-def at(cookie: str | None, answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
-    rpc = FakeRpc({"cases.list_items": EMPTY, "cases.list_cases": EMPTY, "cases.get_item": ITEM, **answers})
-    door = make_door(rpc)
-    if cookie:
-        door.cookies.set(cookie, "s-1")
-    return rpc, door
-
-
-def forgotten(response: Any) -> set[str]:
-    """Return the names of the cookies that a response deletes."""
-    return {set_.partition("=")[0] for set_ in response.headers.get_list("set-cookie") if "Max-Age=0" in set_}
 
 
 # The kiosk
@@ -310,12 +291,6 @@ def test_a_visit_begins_with_a_code_from_the_phone() -> None:
     assert again.status_code == 422
     assert rpc.of("identity.end_visit") == [("v-1",)], "another person is at the counter now"
     assert 'value="c-1"' in again.text
-
-
-def visiting(**answers: Any) -> tuple[FakeRpc, Door]:
-    token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
-    visit = {"access_token": token, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
-    return at("onehall_visit", {"identity.get_visit": visit, **answers})
 
 
 def test_during_a_visit_the_clerk_acts_for_the_citizen_and_sees_that() -> None:

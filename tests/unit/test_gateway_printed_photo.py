@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from gateway.languages import CATALOGUES, LANGUAGES
+from tests.support.gateway.counter import FORM, filing, serving
+from tests.support.gateway.staff_case import PAGE, SENT_TO, staff
 from tests.unit.applicants import EN, KeptDraft
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM, documents_of
-from tests.unit.test_gateway_counter import FORM, filing, serving
-from tests.unit.test_gateway_staff_case import PAGE, SENT_TO, staff
 
 say = CATALOGUES["en"]
 PHOTO = {

@@ -9,8 +9,8 @@ import pytest
 from contracts.errors import NotFound, TooManyAttempts
 from gateway import metrics
 from gateway.pages.templates import kept
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import CASE, FILE, NAME, FakeRpc, make_door
-from tests.unit.test_gateway_pages import signed_in
 
 CODE = "2345-6789-wxyz"
 DUE = {"state": "running", "on": "2026-11-20", "statutory_on": None, "days_left": None, "is_tentative": False}

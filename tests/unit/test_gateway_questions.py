@@ -9,9 +9,9 @@ import pytest
 
 from contracts.errors import NotFound
 from gateway.languages import CATALOGUES
+from tests.support.gateway.results import RESULT
+from tests.support.gateway.sessions import MANDATE
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
-from tests.unit.test_gateway_pages import MANDATE
-from tests.unit.test_gateway_results import RESULT
 
 ID = "0e3b8f7a-6f3e-4c51-9d6e-3d1f5b0a7c11"
 ENGLISH = {"Accept-Language": "en"}

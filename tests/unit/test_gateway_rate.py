@@ -7,14 +7,11 @@ import pytest
 from contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
 from gateway.pages.rate import address_of
 from gateway.pages.templates import kept
+from tests.support.gateway.ratings import CODE, DOOR, FORM, GIVEN
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_door
-from tests.unit.test_gateway_pages import signed_in
 
-CODE = "qrst-uvwx-2345"
-DOOR = {"number": "OH-1", "code": CODE, "encounter": "", "score": "2"}
-FORM = DOOR | {"encounter": "4", "rate": "1"}
 PLACE = {"id": "kmnp-2345-abcd", "name": NAME, "region": "511602", "hall": None, "reasons": UNRATED["reasons"]}
-GIVEN = {"is_anonymous": True, "code": "wxyz-2345-6789"}
 ENGLISH = {"Accept-Language": "en", "Accept": "text/html"}
 
 

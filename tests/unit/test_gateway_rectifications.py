@@ -9,33 +9,10 @@ import pytest
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.limits import MAX_TEXT
 from services.rating.matters import domain
+from tests.support.gateway.ratings import FOUND, ROW
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import ITEM, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_pages import signed_in
 
-ROW: dict[str, Any] = {
-    "id": "abcd-efgh-jkmn",
-    "topic": "rating",
-    "status": "verified",
-    "department": "civil-affairs",
-    "region": "511602",
-    "item": "residence-permit",
-    "hall": None,
-    "case": "OH-1",
-    "is_anonymous": False,
-    "is_mine": True,
-    "is_assigned": True,
-    "due_on": "2026-03-09",
-    "due_state": "overdue",
-    "outcome": None,
-    "created_at": "2026-03-02T01:30:00Z",
-    "changed_at": "2026-03-02T01:30:00Z",
-    "closed_at": None,
-    "score": 1,
-    "reasons": [],
-    "month": "2026-03",
-}
-ENTRY = {"sequence": 1, "at": None, "action": "begin", "role": "citizen", "department": None, "text": "<b>Nobody</b>"}
-FOUND = ROW | {"actions": ["answer", "appeal"], "decisions": [], "history": [ENTRY]}
 OWN = {key: FOUND[key] for key in ("id", "department", "item", "case", "score", "due_on", "outcome", "history")}
 ASKED = OWN | {"status": "asked", "closed_at": None, "actions": ["satisfied", "dissatisfied"]}
 PAGE = f"/work/rectifications/{ROW['id']}"

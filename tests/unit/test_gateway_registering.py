@@ -11,25 +11,15 @@ import pytest
 from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, SignInRefused, TooManyAttempts
 from gateway.own_data import MOST_PAGES
 from gateway.sessions import CLERK
-from tests.unit.gateway_fakes import BASE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.registration import ASSURANCE, FORM, PASSWORD, SESSION, own, registering
+from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
 
-FORM = {"origin": BASE, "accept": "text/html"}
-PASSWORD = "my password 1"
 NO_NUMBER = InvalidInput([{"pointer": "/id_number", "rule": "format", "value": "id_number"}])
-ASSURANCE = {"level": 1, "id_number": "1101**********0016", "changes": [], "registry": True}
-
-
-def registering(**answers: Any) -> tuple[Door, FakeRpc]:
-    rpc = FakeRpc({f"identity.{name}": answer for name, answer in answers.items()})
-    door = make_door(rpc)
-    door.cookies.set("onehall_registration", "secret")
-    return door, rpc
 
 
 APPLICATION = "/oauth/authorize?client_id=web&state=s%2B1"
 NEXT = "next=%2Foauth%2Fauthorize%3Fclient_id%3Dweb%26state%3Ds%252B1"
 LAST_STEP = f"/login/start?next={quote(f'/account/assurance?new=1&{NEXT}', safe='')}"
-SESSION = {"session": "browser", "subject": "s", "max_age": 3_600, "device": "known"}
 
 
 def test_three_steps_lead_to_an_account_and_back_to_where_one_was() -> None:
@@ -159,15 +149,6 @@ def test_another_site_registers_nobody() -> None:
     response = door.post("/register/details", data={}, headers=FORM | {"origin": "https://evil.example"})
     assert response.status_code == 403
     assert rpc.of("identity.register_person") == []
-
-
-def own(**answers: Any) -> tuple[Door, FakeRpc]:
-    known = {"get_web_session": web_session(), "get_assurance": ASSURANCE, "end_web_session": None}
-    rpc = FakeRpc({f"identity.{name}": answer for name, answer in (known | answers).items()})
-    door = make_door(rpc)
-    door.cookies.set("onehall_web", "secret")
-    door.cookies.set("onehall_session", "browser")
-    return door, rpc
 
 
 def test_a_match_leads_back_to_what_wanted_the_level() -> None:

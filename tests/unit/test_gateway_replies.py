@@ -6,9 +6,9 @@ import time
 import pytest
 
 from contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
+from tests.support.gateway.wechat import TOKEN, message, signed
+from tests.support.gateway.wechat import said as said_in_chat
 from tests.unit.gateway_fakes import SHOWN, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_wechat import TOKEN, message, signed
-from tests.unit.test_gateway_wechat import said as said_in_chat
 
 SECRET = "a-secret-of-this-test-0123"
 NUMBER, CODE, WANG, PHONE = "202701010000018", "abcd-efgh-jkmn", "sub-wang", "13800000001"

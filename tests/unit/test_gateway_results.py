@@ -8,7 +8,6 @@ import logging
 import re
 import uuid
 from typing import Any
-from urllib.parse import unquote
 
 import pytest
 from pypdf import PdfReader
@@ -18,78 +17,11 @@ from gateway.certificates import pdf, wording
 from gateway.files.receiving import part_name
 from gateway.languages import CATALOGUES
 from gateway.rpc.calls import InternalError
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.results import CODE, PRINTED, REFUSED, RESULT, VERIFIED, made, name_of
+from tests.support.gateway.sessions import signed_in
 from tests.unit.files import damaged_photo
-from tests.unit.gateway_fakes import NAME, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import session_of
-
-CODE = "2345-6789-wxyz-abcd"
-NUMBER = "202611240000000017-1"
-PRINTED: dict[str, Any] = {
-    "result": "1f0b7c9a-52d1-4f7e-8f3a-7f1d0a2b3c4d",
-    "case": "OH-1",
-    "number": NUMBER,
-    "form": "certificate",
-    "decision": "approved",
-    "name": NAME,
-    "item_name": NAME,
-    "department": "civil-affairs",
-    "department_name": {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"},
-    "issued_on": "2026-11-24",
-    "valid_until": "2027-11-24",
-    "status": "valid",
-    "ended_at": None,
-    "end_reason": None,
-    "code": CODE,
-    "reason": None,
-    "legal_basis": {"zh-Hans": "某条例", "zh-Hant": "某條例", "en": "A regulation"},
-    "result_name": NAME,
-    "fields": [
-        {
-            "name": "full_name",
-            "title": {"zh-Hans": "姓名", "zh-Hant": "姓名", "en": "Name"},
-            "value": "张晓兰",
-            "format": None,
-            "labels": {},
-        }
-    ],
-}
-REFUSED = PRINTED | {"form": "decision", "decision": "refused", "reason": "证明已过期", "valid_until": None}
-VERIFIED = {
-    name: value
-    for name, value in PRINTED.items()
-    if name not in ("result", "case", "code", "reason", "legal_basis", "result_name", "fields")
-} | {"fields": [], "holder": "张**", "documents": [{"language": "en", "sha256": "ab" * 32}]}
-SUM = {
-    "name": "amount",
-    "title": {"zh-Hans": "报销金额", "zh-Hant": "報銷金額", "en": "Refunded amount"},
-    "value": "6123.40 <b>",
-    "format": None,
-    "labels": {},
-}
-RESULT = VERIFIED | {
-    "fields": [*PRINTED["fields"], SUM],
-    "granted": {"amount": SUM["value"]},
-    "result": PRINTED["result"],
-    "case": "OH-1",
-    "item": "residence-permit",
-    "item_version": 3,
-    "paper": "residence-permit-card",
-    "named": "张晓兰",
-    "code": CODE,
-    "delivered_by": None,
-    "downloads": [
-        {"at": "2026-11-24T02:03:04Z", "channel": "web", "actor": "citizen", "language": "en"},
-        {"at": "2026-11-24T03:03:04Z", "channel": "hall", "actor": "clerk", "language": "en", "hall": "civic-centre"},
-    ],
-    "rare_characters": "",
-    "may_revoke": False,
-    "reasons": ["error"],
-}
-
-
-def made(printed: dict[str, Any], language: str = "zh-Hans") -> bytes:
-    return pdf.make(wording.said(printed, CATALOGUES[language], "https://hall.example"))
+from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
 
 
 @pytest.mark.parametrize("language", CATALOGUES)
@@ -202,11 +134,6 @@ def test_a_word_that_is_wider_than_the_page_goes_on_in_the_next_line(language):
 def door_with(**answers: Any) -> tuple[FakeRpc, Any]:
     rpc = FakeRpc({"cases.note_result_download": None, **{f"cases.{name}": each for name, each in answers.items()}})
     return rpc, make_door(rpc)
-
-
-def name_of(answer: Any) -> str:
-    """Return the name under which a browser saves a file."""
-    return unquote(answer.headers["content-disposition"].partition("filename*=UTF-8''")[2])
 
 
 @pytest.mark.parametrize(

@@ -3,8 +3,8 @@
 import pytest
 
 from contracts.errors import NotFound
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import ITEM
-from tests.unit.test_gateway_pages import signed_in
 
 RATING = {
     "id": "OH-1",

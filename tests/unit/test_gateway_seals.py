@@ -19,10 +19,11 @@ from gateway.files.receiving import part_with
 from gateway.languages import CATALOGUES
 from gateway.official_seals import documents
 from gateway.official_seals.service import Place
-from tests.unit import test_gateway_kiosk_pages as kiosk
+from tests.support.gateway.kiosk import PAGE as KIOSK_HEADERS
+from tests.support.gateway.kiosk import signed_in as signed_in_at_kiosk
+from tests.support.gateway.results import PRINTED, REFUSED, RESULT, made, name_of
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_results import PRINTED, REFUSED, RESULT, made, name_of
 from tests.variants import long
 
 SEALED = b"%PDF-1.7 with a seal"
@@ -196,10 +197,10 @@ def unsealed(monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
 
 
 def test_a_kiosk_waits_for_the_seal_and_prints_the_sealed_document_in_every_language(unsealed: dict[str, Any]) -> None:
-    rpc, door = kiosk.signed_in(**unsealed)
+    rpc, door = signed_in_at_kiosk(**unsealed)
     sealed = stored(door)
     rpc.answers["cases.download_sealed_result"] = {"sealed": sealed}
-    page = door.post(PRINT, data={"acting": ""}, headers=kiosk.PAGE).text
+    page = door.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
     assert b64encode(SEALED).decode() in page
     assert CATALOGUES["en"]("kiosk-print.sealed-language") in page
     assert rpc.of("cases.download_result") == [("OH-1", "zh-Hans", None)]
@@ -210,10 +211,10 @@ def test_a_kiosk_waits_for_the_seal_and_prints_the_sealed_document_in_every_lang
 def test_a_kiosk_says_that_the_seal_is_missing_and_prints_nothing(
     unsealed: dict[str, Any], is_ofd: bool, title: str, polls: int
 ) -> None:
-    rpc, door = kiosk.signed_in(**unsealed)
+    rpc, door = signed_in_at_kiosk(**unsealed)
     if is_ofd:
         rpc.answers["cases.download_result"] |= {"sealed": stored(door, b"PK", "application/ofd")}
-    page = door.post(PRINT, data={"acting": ""}, headers=kiosk.PAGE).text
+    page = door.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
     assert CATALOGUES["en"](f"kiosk-print.{title}") in page
     assert 'name="despite" value="no-seal"' in page
     assert "oh-sheet" not in page
@@ -225,8 +226,8 @@ def test_a_copy_that_somebody_asks_for_says_that_it_has_no_seal(
     unsealed: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(pdf, "make_sheets", lambda data: (b"", [data["lines"][-1].encode()]))
-    rpc, door = kiosk.signed_in(**unsealed)
-    page = door.post(PRINT, data={"acting": "", "despite": "no-seal"}, headers=kiosk.PAGE).text
+    rpc, door = signed_in_at_kiosk(**unsealed)
+    page = door.post(PRINT, data={"acting": "", "despite": "no-seal"}, headers=KIOSK_HEADERS).text
     assert b64encode(b"This copy has no seal.").decode() in page
     assert not rpc.of("cases.download_sealed_result")
 

@@ -13,29 +13,11 @@ import pytest
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
 from gateway.languages import CATALOGUES
 from gateway.pages import changed_files
-from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM, NAME, Door, FakeRpc, bearer, documents_of, make_door
-from tests.unit.gateway_fakes import web_session as session_of
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
+from tests.unit.gateway_fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
 
-PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
-ENGLISH = {"Accept-Language": "en"}
 say = CATALOGUES["en"]
-WAITING = FILE | {
-    "actions": ["accept", "request_correction"],
-    "assigned": "nobody",
-    "item": ITEM | {"documents": []},
-}
 AT_ONCE = ["accept_and_approve", "accept_and_refuse"]
-
-
-def staff(role: str = "officer", file: dict[str, Any] | None = None, **answers: Any) -> tuple[FakeRpc, Door]:
-    named = {f"cases.{name}": answer for name, answer in answers.items()}
-    shown = WAITING | (file or {})
-    session = {"identity.get_web_session": session_of(roles=[role], department="civil-affairs")}
-    calls = {"cases.get_case_file": shown, "cases.act_on_case": CASE, "cases.take_next_work": "OH-2"}
-    rpc = FakeRpc(calls | session | named)
-    door = make_door(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
 
 
 def test_an_act_leads_to_the_next_case_and_the_list_is_not_forgotten() -> None:

@@ -7,29 +7,10 @@ import pytest
 from openpyxl import load_workbook
 
 from contracts.errors import Fault, InvalidInput
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.statistics import COUNTS, FIGURES
 from tests.unit.gateway_fakes import NAME, FakeRpc, bearer, make_door
-from tests.unit.test_gateway_pages import signed_in
 
-COUNTS = dict.fromkeys(
-    ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "overdue", "reopened"), 7
-)
-TIMES = {"decided": 7, "within_promised": 0.975, "within_statutory": 1.0, "median_days": 3, "p90_days": 9}
-ASKED = {"asked": 9, "in_time": 5, "late": 3, "unanswered": 2, "waiting": 1, "median_seconds": 7_000}
-FIGURES: dict[str, Any] = {
-    "department": "civil-affairs",
-    "region": None,
-    "region_name": None,
-    "from": "2025-12",
-    "until": "2026-11",
-    "as_of": "2026-11-24T02:03:04Z",
-    "now": {"open": 12, "status": {"submitted": 12}, "due": {"overdue": 2, "running": 10}},
-    "total": COUNTS | TIMES,
-    "months": [{"month": "2026-11", **COUNTS}, {"month": "2026-10", **COUNTS, "filed": 0}],
-    "regions": [],
-    "channels": [{"channel": "web", **COUNTS}],
-    "items": [{"item": "residence-permit", "item_name": NAME, **COUNTS, **TIMES}],
-    "evidence": ASKED | {"papers": [{"source": "civil-affairs", "paper": "p", "paper_name": NAME, **ASKED}]},
-}
 SHARES = {"corrected": {"share": 0.39, "bound": None}, "refused": {"share": 0.1, "bound": "at_most"}}
 GROUP = {"trait": "age", "value": "from-60", "decided": 410, **SHARES, "at_counter": None, "days": 6}
 WORSE = FIGURES | {

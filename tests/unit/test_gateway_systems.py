@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import InvalidInput
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import CASE, ITEM
-from tests.unit.test_gateway_pages import signed_in
 
 SYSTEM = {"subject": "their-system", "name": "民政业务系统", "called_at": "2026-03-02T02:00:00Z", "open": 3}
 FOUND = {

@@ -4,8 +4,8 @@ from urllib.parse import quote
 
 import pytest
 
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import ITEM
-from tests.unit.test_gateway_pages import signed_in
 
 NUMBER = "202611240000000017"
 

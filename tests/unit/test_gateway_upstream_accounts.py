@@ -10,9 +10,9 @@ from urllib.parse import quote, unquote
 import pytest
 
 from gateway.languages import CATALOGUES
+from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, LABEL, REQUEST, SESSION, STATE, opened
+from tests.support.gateway.registration import ASSURANCE, own
 from tests.unit.gateway_fakes import Door, FakeRpc, web_session
-from tests.unit.test_gateway_registering import ASSURANCE, own
-from tests.unit.test_gateway_upstreams import ARRIVED, ASKED, EN, FORM, LABEL, REQUEST, SESSION, STATE, opened
 
 CALLBACK = f"/login/from/city?code=c&state={STATE}"
 OWNER = {"has_password": False, "has_passkey": False, "upstreams": [], "add_phone_with": None, "help": []}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.gateway.external_login import EN, SESSION, STATE, opened
+from tests.support.gateway.staff_admin import ID, MEMBER, PAGE, at
 from tests.unit.gateway_fakes import FakeRpc
-from tests.unit.test_gateway_staff import ID, MEMBER, PAGE, at
-from tests.unit.test_gateway_upstreams import EN, SESSION, STATE, opened
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 

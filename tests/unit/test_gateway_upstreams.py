@@ -3,39 +3,12 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
 import pytest
 
 from contracts.errors import SessionEnded, SignInRefused
-from tests.unit.gateway_fakes import BASE, Door, FakeRpc, make_door, web_session
-
-EN = {"Accept-Language": "en"}
-FORM = EN | {"Origin": BASE}
-LABEL = {"zh-Hans": "省网", "zh-Hant": "省網", "en": "the province"}
-STATE = "5" * 64
-REQUEST = "%2Foauth%2Fauthorize%3Fclient_id%3Dweb"
-ASKED = {"page": "login", "redirect_uri": f"{BASE}/callback", "upstreams": [{"name": "city", "label": LABEL}]}
-ARRIVED = {"why": "new", "label": LABEL, "name": "王*明", "number": "1101**********1234", "next": "/cases"}
-SESSION = {"session": "secret", "max_age": 10, "subject": "s"}
-
-
-class Process:
-    """Takes the place of the process that asks upstreams. It records what it is asked."""
-
-    def __init__(self, **answers: Any) -> None:
-        self.answers = {"leave": {"address": "https://login.example/auth", "state": STATE}} | answers
-        self.asked: list[tuple[Any, ...]] = []
-
-    async def ask(self, method: str, *args: Any, **kwargs: Any) -> Any:
-        self.asked.append((method, args, kwargs))
-        return self.answers[method]
-
-
-def opened(rpc: FakeRpc, **answers: Any) -> tuple[Door, Process]:
-    door, process = make_door(rpc), Process(**answers)
-    door.app.state.upstreams = process
-    return door, process
+from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUEST, SESSION, STATE, opened
+from tests.unit.gateway_fakes import BASE, FakeRpc, web_session
 
 
 def test_the_button_is_a_link_and_stands_beside_all_other_ways() -> None:

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import hashlib
-import time
-from xml.etree import ElementTree
-
 import pytest
 
 from contracts.errors import NotFound, ServiceUnavailable, TooManyAttempts
+from tests.support.gateway.wechat import TOKEN, message, said, signed
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
-TOKEN = "city-token"
 NUMBER, CODE = "202701010000018", "abcd-efgh-jkmn"
 CASE = {
     "number": NUMBER,
@@ -25,28 +21,11 @@ CASE = {
 }
 
 
-def signed(token=TOKEN, at=None, nonce="7"):
-    timestamp = str(int(time.time()) if at is None else at)
-    signature = hashlib.sha1("".join(sorted((token, timestamp, nonce))).encode()).hexdigest()  # noqa: S324
-    return {"signature": signature, "timestamp": timestamp, "nonce": nonce}
-
-
-def message(text, kind="text", **more):
-    parts = {"ToUserName": "city", "FromUserName": "wang", "CreateTime": "1", "MsgType": kind, "Content": text} | more
-    return "<xml>" + "".join(f"<{name}><![CDATA[{value}]]></{name}>" for name, value in parts.items()) + "</xml>"
-
-
 def ask(text, answer=CASE, **how):
     rpc = FakeRpc({"cases.get_progress": answer})
     door = make_door(rpc, wechat_token=how.pop("set_token", TOKEN))
     body = how.pop("body", None) or message(text, **how.pop("more", {}))
     return rpc, door.post("/callbacks/wechat", params=signed(**how), content=body.encode())
-
-
-def said(response):
-    reply = {part.tag: part.text for part in ElementTree.fromstring(response.content)}  # noqa: S314
-    assert (reply["ToUserName"], reply["FromUserName"], reply["MsgType"]) == ("wang", "city", "text")
-    return reply["Content"]
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from joserfc import jws
 from joserfc.jwk import ECKey
 
 from services.identity.upstreams.base import Away, CodeRefused, RefusesUs, SignIn, Unreadable, WrongToken
-from tests.unit.test_identity_upstream_openid import ES, ID_NUMBER, ISSUER, SIGN_IN, Provider
+from tests.support.identity.openid_provider import ES, ID_NUMBER, ISSUER, SIGN_IN, Provider
 
 STRANGER = ECKey.generate_key("P-256", {"kid": "1"})
 

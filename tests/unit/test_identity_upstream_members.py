@@ -10,8 +10,8 @@ from services.identity.accounts.roles import Post
 from services.identity.notices.office_lists import Found
 from services.identity.staff.office_rules import Person, Rules, plan, read_rules
 from services.identity.upstreams.base import NotAMember, RefusesUs
-from tests.unit.test_identity_upstream_wecom import Office
-from tests.unit.test_identity_upstream_zhezhengding import Platform
+from tests.support.identity.wecom import Office
+from tests.support.identity.zhezhengding import Platform
 
 OFFICER = Post(("officer",), "civil-affairs")
 RULE = {"roles": ["officer"], "department": "civil-affairs"}

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections import Counter
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
-from typing import Any
+from datetime import timedelta
 from urllib.parse import parse_qsl, urlsplit
 
 import httpx2
@@ -14,7 +12,6 @@ import pytest
 from pydantic import SecretStr
 
 from onehall.local import wecom
-from onehall.local.logins import Answered, Asked
 from onehall.local.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import (
@@ -27,52 +24,7 @@ from services.identity.upstreams.base import (
     Slow,
     Unreadable,
 )
-from services.identity.upstreams.kinds.wecom import Wecom, WecomOptions
-from tests.logins import transport_of
-
-NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
-SIGN_IN = SignIn("5" * 64, "https://hall.example/login/from/wecom", "a" * 64, "b" * 64)
-
-
-class Office:
-    """企业微信 with a few people, and this platform as its application. `answers` replaces answers by path."""
-
-    def __init__(self, people: dict[str, Colleague] | None = None, **options: Any) -> None:
-        known = {"wang": Colleague("王芳", (1, 3)), "li": Colleague("李建国", (2,))} if people is None else people
-        self.clock = NOW
-        self.server = wecom.Wecom(known, lambda: self.clock.timestamp())
-        self.asked: Counter[str] = Counter()
-        self.answers: dict[str, dict[str, Any]] = {}
-        given = {
-            "corp_id": demo.CORP_ID,
-            "agent_id": demo.AGENT_ID,
-            "secret": SecretStr(demo.SECRET),
-            "contacts_secret": SecretStr(demo.CONTACTS_SECRET),
-        }
-        self.http = httpx2.AsyncClient(transport=transport_of(self.answer))
-        self.upstream = Wecom(WecomOptions(**given | options), self.http, lambda: self.clock)
-
-    def answer(self, asked: Asked) -> Answered:
-        path = asked.path.removeprefix("/cgi-bin/")
-        self.asked[path] += 1
-        return Answered(200, self.answers[path]) if path in self.answers else self.server.answer(asked)
-
-    def come_back(self, chosen: str) -> dict[str, str]:
-        """Choose somebody on the sign-in page, and return what the browser brings back."""
-        address = urlsplit(asyncio.run(self.upstream.address_for(SIGN_IN)))
-        query = dict(parse_qsl(address.query)) | {"as": chosen}
-        back = urlsplit(self.server.answer(Asked("GET", address.path, query, {})).headers["Location"])
-        assert f"{back.scheme}://{back.netloc}{back.path}" == SIGN_IN.callback
-        return dict(parse_qsl(back.query))
-
-    def person(self, chosen: str = "wang") -> Any:
-        return asyncio.run(self.upstream.person_of(SIGN_IN, self.come_back(chosen)))
-
-    def staff(self, *known: str) -> dict[str, tuple[str, ...]]:
-        async def read() -> dict[str, tuple[str, ...]]:
-            return {member.subject: member.groups async for member in self.upstream.list_staff(known)}
-
-        return asyncio.run(read())
+from tests.support.identity.wecom import SIGN_IN, Office
 
 
 def test_somebody_of_the_office_comes_back_with_their_departments():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from typing import Any
 from urllib.parse import parse_qs, parse_qsl, urlsplit
 
@@ -29,8 +29,8 @@ from services.identity.upstreams.base import (
 from services.identity.upstreams.kinds.zheliban import Zheliban, ZhelibanOptions
 from services.identity.upstreams.kinds.zheliban_servicecode import Servicecode, ServicecodeOptions
 from tests.logins import transport_of
+from tests.support.identity.zheliban import NOW
 
-NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 SIGN_IN = SignIn("5" * 64, "https://hall.example/login/from/zheliban", "a" * 64, "b" * 64)
 ID_NUMBER = "11010519491231002X"
 WANG = {"userName": "王小明", "idType": "ID_CARD", "idNo": ID_NUMBER, "phone": "13800000000"}

@@ -9,9 +9,9 @@ from hypothesis import strategies as st
 from chassis.links import linked
 from services.notify.channels.mail_html import render_html
 from services.notify.wording import Text
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, FakeRpc, make_door
-from tests.unit.test_gateway_pages import signed_in
-from tests.unit.test_gateway_places import at, session_of
 
 BOOKING = "http://rsj.example.gov.cn:8080/yy/p?d=1&t=a,b"
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -11,6 +10,7 @@ from click.testing import CliRunner
 from chassis.yaml_files import read_shipped
 from cli import machines, sizing
 from cli.machines import Machine, Part
+from tests.support.repository import ROOT
 
 PARTS = {
     "all processes": Part(5, 6, 100),
@@ -57,7 +57,7 @@ def test_the_command_says_first_what_to_order(people: int, has_compose: bool) ->
     assert ("one machine with" in told) == has_compose
 
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
+DOCS = ROOT / "docs"
 PAGES = [(DOCS / name).read_text() for name in ("planning.md", "zh-Hans/planning.md")]
 ROWS = re.findall(r"^\| ([\d,]{6,}) \|(.*memory.*)\|$", PAGES[0], re.MULTILINE)
 

@@ -13,8 +13,8 @@ import yaml
 
 from cli.__main__ import onehall
 from contracts.topology import processes
+from tests.support.repository import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 PAGES = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")]
 
 

@@ -2,14 +2,14 @@
 would stop."""
 
 import re
-from pathlib import Path
 
 import pytest
 from alembic.script import ScriptDirectory
 
 from tests.new_databases import as_statements
+from tests.support.repository import ROOT
 
-SERVICES = Path(__file__).resolve().parents[2] / "services"
+SERVICES = ROOT / "services"
 
 
 @pytest.mark.parametrize("folder", sorted(SERVICES.glob("*/migrations")), ids=lambda folder: folder.parent.name)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 from contracts.topology import events_of, sources
+from tests.support.repository import ROOT
 
-PAGE = Path(__file__).parents[2] / "docs" / "architecture.md"
+PAGE = ROOT / "docs" / "architecture.md"
 
 
 def published() -> set[tuple[str, str]]:

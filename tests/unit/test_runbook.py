@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import re
 import shlex
-from pathlib import Path
 
 import click
 import pytest
 
 from cli.__main__ import onehall
 from deploy.check import prometheus
+from tests.support.repository import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 CHINESE = ROOT / "docs" / "zh-Hans" / "runbook.md"
 PARTS = dict(re.findall(r"^### (\w+)\n\n(.+)$", (ROOT / "docs" / "runbook.md").read_text(), re.MULTILINE))
 ALERTS = [rule["alert"] for rule in prometheus.rules(ROOT) if "alert" in rule]

@@ -6,8 +6,9 @@ import re
 
 import pytest
 
+from tests.support.checks.markdown import files
+from tests.support.repository import ROOT
 from tests.translations import differences
-from tests.unit.test_docs import ROOT, files
 
 
 def translations() -> dict[str, str]:

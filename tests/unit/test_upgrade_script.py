@@ -11,8 +11,9 @@ import pytest
 
 from contracts import topology
 from tests.chaos import upgrade_order
+from tests.support.repository import ROOT
 
-SCRIPT = Path(__file__).parents[2] / "deploy" / "k8s" / "upgrade.sh"
+SCRIPT = ROOT / "deploy" / "k8s" / "upgrade.sh"
 
 
 @pytest.fixture

@@ -6,14 +6,13 @@ import ast
 import importlib
 import inspect
 from contextlib import contextmanager
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
 from chassis.use_cases import RpcWith
+from tests.support.repository import ROOT, find_files
 
-ROOT = Path(__file__).parents[2]
 CONTEXTS = ("{opened}", "self._provider({opened})", "self._call()")
 """What a use case takes first, and one line can give it. `{opened}` is the variable of a `with` statement."""
 
@@ -64,7 +63,7 @@ def _only_call(method):
 
 def test_what_only_passes_on_is_one_line():
     found = {}
-    for file in sorted((ROOT / "services").rglob("service.py")):
+    for file in find_files("services", "service.py"):
         module = importlib.import_module(".".join(file.relative_to(ROOT).with_suffix("").parts))
         found[str(file.relative_to(ROOT))] = list(only_passing_on(file.read_text(), vars(module)))
     assert {file: methods for file, methods in found.items() if methods} == {}

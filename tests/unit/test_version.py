@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 import runpy
 import shutil
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -15,8 +14,8 @@ from cli.__main__ import onehall
 from contracts.release import COMMIT, UNKNOWN, VERSION, commit
 from departments import __main__ as subscribe
 from departments import answering, dead, triggering
+from tests.support.repository import ROOT
 
-ROOT = Path(__file__).resolve().parents[2]
 SHA = "0123456789abcdef0123456789abcdef01234567"
 
 

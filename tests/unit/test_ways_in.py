@@ -6,7 +6,8 @@ from __future__ import annotations
 import pytest
 
 from gateway.languages import CATALOGUES
-from tests.unit.test_docs import FENCED, LINK, ROOT, files
+from tests.support.checks.markdown import FENCED, LINK, files
+from tests.support.repository import ROOT
 
 BUTTONS = ("item.apply", "action.accept_and_approve")
 

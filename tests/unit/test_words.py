@@ -12,9 +12,10 @@ import pytest
 import yaml
 
 from gateway.languages import CATALOGUES, LANGUAGES
+from tests.support.repository import ROOT, find_files
 
 WORDS = Path("docs/words.md")
-ITEMS = sorted(Path("services/cases/catalogue").rglob("*.yaml"))
+ITEMS = [path.relative_to(ROOT) for path in find_files("services/cases/catalogue", "*.yaml")]
 
 LEFT_ALONE = re.compile(
     r"consent-words|consent-with-form|confirmation\.consent|review-ways|declar|commitment|legal_basis"

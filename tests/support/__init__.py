@@ -1,0 +1,1 @@
+"""Fixtures, fakes, test drivers and sample data that several test modules share."""

@@ -1,0 +1,1 @@
+"""Test drivers and sample data for the cases service."""

@@ -1,0 +1,112 @@
+"""A catalogue and a test driver for evidence requests."""
+
+from __future__ import annotations
+
+import uuid
+from datetime import UTC, datetime
+from functools import partial
+
+from sqlalchemy import text
+
+from chassis import schedule
+from contracts.actors import Actor
+from services.cases import commands
+from services.cases.application import Application
+from services.cases.catalogue.files import shipped
+from services.cases.evidence import commands as evidence
+from services.cases.evidence import consenting, deciding, queries
+from services.cases.evidence.case import LIMIT
+from tests.transactions import ID_NUMBER, transaction
+
+CATALOGUE = shipped()
+NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
+HANDLER = Actor(subject="olive", client="web", roles=("officer",), department="market-regulation")
+SOURCE = Actor(subject="dept-civil-affairs", client="dept-civil-affairs", department="civil-affairs", scopes=("cases",))
+DOCUMENT = "residence-permit"
+FIELDS = {"full_name": "刘建国", "current_address": "春熙路 1 号"}
+
+
+class Hall:
+    """The people of these tests: a citizen who opens a business, the department that decides about it, and the
+    department that has the citizen's permit."""
+
+    def __init__(self, database):
+        self.database = database
+        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
+
+    def file(self, item="sole-trader", form=None):
+        filled = form or dict(CATALOGUE.get(item).description["example"])
+        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(item, filled))
+        with self.database.transaction() as session:
+            return commands.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
+
+    def act(self, number, action, actor, **asked):
+        with self.database.transaction() as session:
+            return commands.act_on_case(transaction(session, actor, NOW), number, action, note="so", **asked)
+
+    def consent(self, number, document=DOCUMENT, actor=None, at=NOW, id_number=ID_NUMBER):
+        with self.database.transaction() as session:
+            tx = transaction(session, actor or self.citizen, at, CATALOGUE, id_number)
+            return consenting.consent(tx, number, document)
+
+    def consent_with_filing(self, number, id_number=ID_NUMBER, at=NOW):
+        with self.database.transaction() as session:
+            consenting.consent_with_filing(
+                transaction(session, self.citizen, at, id_number=id_number), number, [DOCUMENT, DOCUMENT]
+            )
+
+    def decide(self, number, action, at=NOW):
+        with self.database.transaction() as session:
+            return deciding.decide(transaction(session, self.citizen, at), number, DOCUMENT, action)
+
+    def answer(self, known, number, result="provided", actor=SOURCE, at=NOW, **more):
+        said = {"number": number, "result": result} | more
+        if result == "provided" and "fields" not in more:
+            said["fields"] = FIELDS
+        with self.database.transaction() as session:
+            return evidence.answer(transaction(session, actor, at), known, said)
+
+    def seen(self, number, actor=None):
+        with self.database.transaction() as session:
+            [only] = queries.list_of_case(transaction(session, actor or self.citizen), number)
+        return only
+
+    def requests(self, actor=SOURCE):
+        found, cursor = [], None
+        with self.database.transaction() as session:
+            while True:
+                page = queries.list_requests(transaction(session, actor), cursor, 5)
+                found, cursor = found + page["items"], page["next"]
+                if cursor is None:
+                    return found
+
+    def request(self, known, actor=SOURCE):
+        with self.database.transaction() as session:
+            return queries.get_request(transaction(session, actor, NOW), known)
+
+    def pass_time(self, at):
+        """Run everything that is scheduled for cases up to the time `at`, as the service does. So time limits that end
+        before then pass."""
+        handler = partial(self._pass_limit, at)
+        while schedule.run_due(self.database, "cases", LIMIT, handler, at) == schedule.BATCH:
+            pass
+
+    def _pass_limit(self, at, session, due):
+        evidence.pass_limit(transaction(session, now=at), due)
+
+    def told(self, subject):
+        """Return the events about a subject. Each is a tuple: its type, the department in its routing key, and its
+        number."""
+        query = text("SELECT routing_key, sequence FROM outbox WHERE subject = :subject ORDER BY id")
+        with self.database.transaction() as session:
+            rows = session.execute(query, {"subject": subject}).all()
+        return [(".".join(key.split(".")[:2]), key.split(".")[2], sequence) for key, sequence in rows]
+
+    def looks(self, number):
+        query = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :number")
+        with self.database.transaction() as session:
+            return [row.body for row in session.execute(query, {"number": f"%{number}%"})]
+
+    def asked(self):
+        number = self.file()
+        return number, self.consent(number)["id"]

@@ -1,0 +1,103 @@
+"""A catalogue and a test driver for evidence about several members of a family."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from chassis import schedule
+from contracts.actors import Actor
+from services.cases import commands, queries
+from services.cases import store as cases
+from services.cases.application import Application
+from services.cases.evidence import commands as evidence
+from services.cases.evidence import consenting, deciding, rechecking
+from services.cases.evidence import queries as evidence_queries
+from services.cases.handling import timing
+from services.cases.work.allowing import ANY_VERSION
+from tests.support.cases.shared_evidence import CATALOGUE, DOCUMENT, NOW, REGISTRATION, SAYS, SOURCE, Birth
+from tests.transactions import ID_NUMBER, opened, transaction
+
+ELDER, YOUNGER = "Z510000001", "Z510000002"
+BROTHER = SAYS | {"certificate_number": ELDER, "child_name": "陈平平", "child_birth_date": "2022-01-05"}
+SISTER = SAYS | {"certificate_number": YOUNGER}
+REGISTER = "household-register"
+POLICE = Actor(subject="dept-ps", client="dept-ps", department="public-security", scopes=("cases",))
+CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
+
+
+class Family(Birth):
+    """A mother with two children. She registers the younger one, and first types the number of the elder one's
+    certificate of birth."""
+
+    item = REGISTRATION
+
+    def begin(self, item=REGISTRATION, **answers):
+        own = {"applicant_id_number": ID_NUMBER} if item == REGISTRATION else {}
+        self.item, form = item, CATALOGUE.get(item).description["example"] | {"birth_certificate_number": ELDER} | own
+        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application(item, form | answers))
+        with self.database.transaction() as session:
+            self.case = commands.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
+        return self.case
+
+    def numbers(self):
+        return {self.item: self.case}
+
+    def ask(self, document=DOCUMENT, at=NOW):
+        with self.database.transaction() as session:
+            tx = transaction(session, self.citizen, at, CATALOGUE)
+            return consenting.consent(tx, self.case, document)["status"]
+
+    def say(self, act, document=DOCUMENT, at=NOW, reason=None):
+        with self.database.transaction() as session:
+            tx = transaction(session, self.citizen, at, CATALOGUE)
+            return deciding.decide(tx, self.case, document, act, reason)["status"]
+
+    def reply(self, result="provided", fields=None, document=DOCUMENT, at=NOW, source=SOURCE, **more):
+        known = next(each["id"] for each in self.shown() if each["document"] == document)
+        said = {"number": self.case, "result": result} | ({"fields": fields} if fields else {}) | more
+        with self.database.transaction() as session:
+            return evidence.answer(transaction(session, source, at, CATALOGUE), known, said)
+
+    def shown(self, actor=None, number=None):
+        with self.database.transaction() as session:
+            return evidence_queries.list_of_case(
+                transaction(session, actor or self.citizen, catalogue=CATALOGUE), number or self.case
+            )
+
+    def paper(self, actor=None, number=None, document=DOCUMENT):
+        return next(each for each in self.shown(actor, number) if each["document"] == document)
+
+    def form(self, number=None):
+        with self.database.transaction() as session:
+            return cases.load_form(session, number or self.case)
+
+    def act_on(self, action, actor, at=NOW, number=None, **asked):
+        with self.database.transaction() as session:
+            tx = transaction(session, actor, at, CATALOGUE)
+            said = {"note": "so", "versions": ANY_VERSION} | asked
+            return commands.act_on_case(tx, number or self.case, action, **said)
+
+    def correct(self, number=None, at=NOW, **answers):
+        """Let staff ask for a correction, and let the applicant make it."""
+        self.act_on("request_correction", CLERK, at, number)
+        return self.act_on("correct", self.citizen, at, number, form=self.form(number) | answers)
+
+    def file_of(self, actor=None):
+        with self.database.transaction() as session:
+            return queries.get_case_file(transaction(session, actor or self.citizen, catalogue=CATALOGUE), self.case)
+
+    def is_asked(self, number):
+        """Return whether the hospital was asked for this part."""
+        with self.database.transaction() as session:
+            tx = transaction(session, SOURCE, catalogue=CATALOGUE)
+            return number in {each["number"] for each in evidence_queries.list_requests(tx, None, 100)["items"]}
+
+    def pass_clock(self, at):
+        def pass_time(session, due):
+            timing.pass_time(transaction(session, now=at, catalogue=CATALOGUE), due)
+
+        while schedule.run_due(self.database, "cases", timing.CLOCK, pass_time, at) == schedule.BATCH:
+            pass
+
+    def recheck(self):
+        rechecking.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))

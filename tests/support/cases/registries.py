@@ -1,0 +1,172 @@
+"""Fixtures for cases that get evidence from registries."""
+
+from __future__ import annotations
+
+import asyncio
+import threading
+import uuid
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from functools import partial
+
+import pytest
+from sqlalchemy import select, text
+
+from contracts.actors import Actor
+from contracts.evidence import ANSWER_SCOPE
+from onehall.local.evidence_registers import BIRTHS, HOSPITAL_SECRET
+from onehall.local.registry import CLIENT_ID, Register, make_server
+from services.cases import commands as case_commands
+from services.cases.application import Application
+from services.cases.catalogue.files import shipped
+from services.cases.catalogue.kinds import kind_of
+from services.cases.evidence import commands as evidence
+from services.cases.evidence import consenting, deciding, queries
+from services.cases.evidence import store as evidence_store
+from services.cases.evidence.releasing import release_uncovered
+from services.cases.registries.asking import RegistryAsker
+from services.cases.registries.delivering import deliver
+from services.cases.sources import agreeing
+from services.cases.sources import commands as sources
+from services.cases.sources.agreements import Terms
+from services.cases.sources.tables import registry_questions
+from tests.processes import SLOW
+from tests.seals import SEALS
+from tests.transactions import ID_NUMBER, opened, transaction
+
+CATALOGUE = shipped()
+HOSPITAL, DOCUMENT = "city-hospital", "birth-certificate"
+EXAMPLE = CATALOGUE.get("birth-registration").description["example"]
+OFFICER = Actor(subject="olive", client="web", roles=("officer",), department="civil-affairs")
+PROGRAM = Actor(subject="org-h", client="org-h", organisation=HOSPITAL, scopes=(ANSWER_SCOPE,))
+KIND, ITEM = "birth-medical-certificate", "birth-registration"
+MOTHER = BIRTHS["Z510000001"]["mother_id_number"]
+KNOWN = agreeing.known_in(CATALOGUE)
+SEAL = SEALS.questions
+HOUR = timedelta(hours=1)
+
+
+@dataclass
+class Hall:
+    """The people and programs of these tests: a citizen, a hospital with a register and an agreement, and the process
+    that asks the register. `now` is the time for all of them."""
+
+    database: object
+    url: str
+    register: Register
+    now: datetime = field(default_factory=lambda: datetime.now(UTC))
+    heard: list = field(default_factory=list)
+
+    def __post_init__(self):
+        self.name = f"h-{uuid.uuid4().hex[:10]}"
+        self.secrets = {self.name: HOSPITAL_SECRET}
+        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
+        self.id_number = ID_NUMBER
+
+    def opens(self):
+        return partial(opened, self.database, now=self.now)
+
+    def add_register(self, **fields):
+        described = {"owner": HOSPITAL, "url": f"{self.url}/hospital", "client_id": CLIENT_ID, "kinds": [KIND]}
+        with self.database.transaction() as session:
+            sources.add_registry(session, KNOWN, self.name, **(described | fields), plain=True, now=self.now)
+
+    def agree(self, fields=None, reference="R 1", hours=10_000):
+        terms = Terms({KIND: fields}, (ITEM,), self.now, self.now + hours * HOUR)
+        with self.database.transaction() as session:
+            agreeing.add_agreement(session, KNOWN, HOSPITAL, reference, terms, self.now)
+
+    def end(self):
+        with self.database.transaction() as session:
+            agreeing.end_agreement(session, HOSPITAL, "R 1", self.now)
+
+    def file(self, number="Z510000001", consents=None, **answers):
+        form = EXAMPLE | {"birth_certificate_number": number} | answers
+        filing = case_commands.prepare_filing(CATALOGUE, self.citizen, Application(ITEM, form, consents=consents))
+        with self.database.transaction() as session:
+            tx = transaction(session, self.citizen, id_number=self.id_number, now=self.now)
+            return case_commands.submit_case(tx, filing)["number"]
+
+    def consent(self, case):
+        with self.database.transaction() as session:
+            return consenting.consent(
+                transaction(session, self.citizen, id_number=self.id_number, now=self.now), case, DOCUMENT
+            )["id"]
+
+    def ask(self, number="Z510000001", **answers):
+        return self.consent(self.file(number, **answers))
+
+    def decide(self, case, action, reason=None):
+        with self.database.transaction() as session:
+            return deciding.decide(transaction(session, self.citizen, self.now), case, DOCUMENT, action, reason)
+
+    def answer(self, known, case, actor, fields):
+        said = {"number": case, "result": "provided", "fields": fields}
+        with self.database.transaction() as session:
+            return evidence.answer(transaction(session, actor, id_number=self.id_number, now=self.now), known, said)
+
+    def seen(self, case, actor=None):
+        with self.database.transaction() as session:
+            found = queries.list_of_case(transaction(session, actor or self.citizen, id_number=self.id_number), case)
+        return next((each for each in found if each["document"] == DOCUMENT), None)
+
+    def status(self, known):
+        with self.database.transaction() as session:
+            return evidence_store.load(session, SEALS.evidence, known)[0].status
+
+    def asker(self):
+        def hand_on(session, asked, answer):
+            self.heard.append((asked.evidence, answer.result, dict(answer.fields)))
+            return deliver(transaction(session, id_number=self.id_number, now=self.now), asked, answer)
+
+        return RegistryAsker(self.database, SEAL, self.secrets, hand_on, partial(kind_of, CATALOGUE), lambda: self.now)
+
+    def work(self, *askers):
+        async def run():
+            working = askers or (self.asker(),)
+            sent = await asyncio.gather(*(asker.send_due() for asker in working))
+            for asker in working:
+                await asker.close()
+            return sum(sent)
+
+        return asyncio.run(run())
+
+    def row(self, known):
+        found = select(registry_questions).where(registry_questions.c.evidence == known)
+        with self.database.transaction() as session:
+            return session.execute(found.order_by(registry_questions.c.asks.desc())).first()
+
+
+@contextmanager
+def serving(register):
+    """Yield the address at which these registers answer."""
+    server = make_server("127.0.0.1", 0, register)
+    thread = threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True)
+    thread.start()
+    yield f"http://127.0.0.1:{server.server_address[1]}"
+    server.shutdown()
+    server.server_close()
+    thread.join(SLOW)
+
+
+@pytest.fixture(scope="module")
+def local_registers():
+    register = Register()
+    with serving(register) as url:
+        yield register, url
+
+
+@pytest.fixture
+def hall(cases_database, local_registers):
+    register, url = local_registers
+    hall = Hall(cases_database, url, register)
+    hall.add_register()
+    hall.agree()
+    yield hall
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM registry_questions"))
+        session.execute(text("DELETE FROM registries"))
+        session.execute(text("DELETE FROM source_agreements"))
+    # nobody is asked for the rest, so no case waits for it
+    release_uncovered(hall.opens())

@@ -1,0 +1,1 @@
+"""Assertions and measurements that several test modules share."""

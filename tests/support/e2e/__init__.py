@@ -1,0 +1,1 @@
+"""Fixtures and steps for end-to-end tests."""

@@ -1,0 +1,42 @@
+"""Steps that file cases and decide them as an officer."""
+
+from __future__ import annotations
+
+import io
+
+from PIL import Image
+from playwright.sync_api import Page
+
+from tests.people import People
+from tests.support.e2e.pages import follow
+
+OFFICER = "officer2"
+ITEM = "sole-trader"
+PAPERS = ("operator-identity", "premises")
+
+
+def scan(pages: int = 1) -> bytes:
+    made = io.BytesIO()
+    first, *others = (Image.new("RGB", (210, 297), (250 - 60 * page, 250, 250)) for page in range(pages))
+    first.save(made, "PDF", save_all=True, append_images=others)
+    return made.getvalue()
+
+
+def file_case(people: People, papers: tuple[str, ...] = PAPERS, pages: int = 1) -> str:
+    number = str(people.file(item=ITEM).json()["number"])
+    for paper in papers:
+        sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan(pages))}}
+        people.sign_in("citizen").post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
+    return number
+
+
+def clear(people: People) -> None:
+    """Refuse all cases that wait in the department. After that, the button "next" only leads to the cases of this
+    test."""
+    officer = people.sign_in(OFFICER)
+    while number := officer.post("/api/v1/cases/next").raise_for_status().json()["number"]:
+        people.act(OFFICER, number, "accept_and_refuse", note="It is no case of this test.").raise_for_status()
+
+
+def decide(officer: Page, action: str) -> None:
+    follow(officer.locator(f"button[name=next][value={action}]"))

@@ -1,0 +1,32 @@
+"""A page client that counts the RPC calls of each page."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import httpx2
+
+from cli.demo import PASSWORD
+
+ONCE_IN_A_WHILE = ("identity.get_web_session", "identity.get_visit", "identity.answer_protocol jwks")
+"""Calls that are not counted, because the gateway makes them only every half minute. They say who the visitor is, or
+get the keys that prove it."""
+
+
+class Visitor:
+    """A browser of one person. Its requests go to a gateway that runs in the process of the tests."""
+
+    def __init__(self, app: Any, base: str) -> None:
+        transport = httpx2.ASGITransport(app=app)
+        self.client = httpx2.AsyncClient(transport=transport, base_url=base, headers={"Accept": "text/html"})
+
+    async def follow(self, method: str, address: str, **form: str) -> httpx2.Response:
+        answer = await self.client.request(method, address, data=form or None)
+        while answer.is_redirect:
+            answer = await self.client.get(answer.headers["location"])
+        return answer
+
+    async def sign_in(self, start: str, username: str) -> None:
+        login = await self.follow("GET", start)
+        there = await self.follow("POST", str(login.url), username=username, password=PASSWORD)
+        assert there.status_code == httpx2.codes.OK, there.url

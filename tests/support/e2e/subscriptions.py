@@ -1,0 +1,35 @@
+"""Consumes a department's event subscription."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from departments import Subscriber
+
+
+class Heard:
+    """The events that a program has received. Each is a tuple: subject, type, and the id of the replay that has sent it
+    again, if any."""
+
+    def __init__(self) -> None:
+        self.events: list[tuple[str, str, str | None]] = []
+
+    def of(self, *numbers: str, replay: str | None = None) -> list[tuple[str, str]]:
+        return [(number, kind) for number, kind, by in self.events if number in numbers and by == replay]
+
+
+@contextmanager
+def reading(subscriber: Subscriber) -> Iterator[Heard]:
+    heard = Heard()
+    thread = threading.Thread(
+        target=subscriber.run,
+        args=[lambda envelope: heard.events.append((envelope.subject, envelope.type, subscriber.replay))],
+    )
+    thread.start()
+    try:
+        yield heard
+    finally:
+        subscriber.stop()
+        thread.join()

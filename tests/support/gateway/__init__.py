@@ -1,0 +1,1 @@
+"""Clients and canned RPC responses for tests of the gateway."""

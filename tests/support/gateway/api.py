@@ -1,0 +1,30 @@
+"""Sample requests, and the operations of the OpenAPI document."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import cache
+from typing import Any
+
+from gateway.api.callers import SCOPES
+from gateway.app import create_app
+from tests.unit.gateway_fakes import FakeRpc, make_settings
+
+EVERY_SCOPE = " ".join(SCOPES)
+FILING = {"item": "residence-permit", "form": {"full_name": "张三"}}
+
+
+@cache
+def describe() -> dict[str, Any]:
+    return create_app(make_settings(), FakeRpc()).openapi()
+
+
+def api_operations() -> Iterator[tuple[str, str, dict[str, Any]]]:
+    for path, operations in describe()["paths"].items():
+        for method, operation in operations.items():
+            yield method.upper(), path, operation
+
+
+def address_at(path: str) -> str:
+    return re.sub(r"{\w+}", "1", path)

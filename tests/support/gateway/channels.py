@@ -1,0 +1,34 @@
+"""Sessions and clients for the pages of each channel: web, app, counter and kiosk."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, make_door, make_token
+
+EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
+PAGE = {"Accept": "text/html", "Accept-Language": "en"}
+
+
+def session_of(channel: str, **claims: Any) -> dict[str, Any]:
+    token = make_token(client_id=channel, channel=channel, **claims)
+    return {"client": channel, "access_token": token, "name": "张三", "locale": None, "language_chosen": True}
+
+
+def at(cookie: str | None, answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
+    rpc = FakeRpc({"cases.list_items": EMPTY, "cases.list_cases": EMPTY, "cases.get_item": ITEM, **answers})
+    door = make_door(rpc)
+    if cookie:
+        door.cookies.set(cookie, "s-1")
+    return rpc, door
+
+
+def forgotten(response: Any) -> set[str]:
+    """Return the names of the cookies that a response deletes."""
+    return {set_.partition("=")[0] for set_ in response.headers.get_list("set-cookie") if "Max-Age=0" in set_}
+
+
+def visiting(**answers: Any) -> tuple[FakeRpc, Door]:
+    token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
+    visit = {"access_token": token, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
+    return at("onehall_visit", {"identity.get_visit": visit, **answers})

@@ -1,0 +1,34 @@
+"""Canned RPC responses and a client for the counter clerk's pages."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from contracts.id_numbers import with_check_digit
+from tests.unit.applicants import EN, KEY, Filled
+from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door, make_token
+
+ANOTHER = with_check_digit("11010118900101001")
+FORM = f"/hall/visit/drafts/{KEY}/form"
+ANSWERS = {"full_name": "张三", "ground": "home"}
+
+
+def serving(**answers: Any) -> tuple[FakeRpc, Door]:
+    """Return the RPC object, and the client of a clerk at the hall. The clerk serves a person whose card was read."""
+    of_clerk = make_token(client_id="hall", channel="hall", sub="clerk-1", roles=["clerk"])
+    of_person = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
+    session = {"client": "hall", "access_token": of_clerk, "name": "王芳", "locale": None, "language_chosen": True}
+    visit = {"access_token": of_person, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
+    known = {"identity.get_web_session": session, "identity.get_visit": visit, "identity.end_visit": None}
+    filed = {"cases.get_counter": [], "cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.get_case_file": FILE}
+    rpc = FakeRpc({**known, **filed, "cases.get_item": ITEM, **answers})
+    door = make_door(rpc)
+    door.cookies.set("onehall_hall", "s-1")
+    door.cookies.set("onehall_visit", "v-1")
+    return rpc, door
+
+
+def filing(rpc: FakeRpc, door: Door, **typed: Any) -> Any:
+    page = door.get(FORM, headers=EN)
+    assert page.status_code == 200
+    return door.post(FORM, data=Filled(page.text).fields | ANSWERS | typed, headers=EN)

@@ -1,0 +1,35 @@
+"""Web sessions and signed-in clients for unit tests of pages."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, make_door, make_token, web_session
+
+EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
+
+
+def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, Door]:
+    rpc = FakeRpc({"identity.get_web_session": web_session(**claims), "cases.get_item": ITEM, **answers})
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door
+
+
+MANDATE = {
+    "id": "m-1", "kind": "authorisation", "name": "陈晓明", "item": "residence-permit", "number": None,
+    "status": "live", "created_at": "2026-11-01T02:03:04Z", "ends_at": "2026-12-01T02:03:04Z", "ended_by": None,
+}  # fmt: skip
+
+
+def acting_for(item: str | None = "residence-permit", number: str | None = None) -> dict[str, Any]:
+    limit = {"item": item} if item else {"case": number}
+    details = [{"type": "urn:onehall:mandate"} | limit]
+    token = make_token(sub="principal", client_id="web", act={"sub": "sub-1"}, authorization_details=details)
+    return {"access_token": token, "name": "陈晓明", "item": item, "number": number}
+
+
+def acting(answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
+    rpc, door = signed_in({"identity.get_acting": acting_for(), "cases.list_cases": EMPTY, **answers})
+    door.cookies.set("onehall_acting", "m-1")
+    return rpc, door

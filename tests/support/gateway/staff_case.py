@@ -1,0 +1,27 @@
+"""A client for the case page that staff see."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door
+from tests.unit.gateway_fakes import web_session as session_of
+
+PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
+ENGLISH = {"Accept-Language": "en"}
+WAITING = FILE | {
+    "actions": ["accept", "request_correction"],
+    "assigned": "nobody",
+    "item": ITEM | {"documents": []},
+}
+
+
+def staff(role: str = "officer", file: dict[str, Any] | None = None, **answers: Any) -> tuple[FakeRpc, Door]:
+    named = {f"cases.{name}": answer for name, answer in answers.items()}
+    shown = WAITING | (file or {})
+    session = {"identity.get_web_session": session_of(roles=[role], department="civil-affairs")}
+    calls = {"cases.get_case_file": shown, "cases.act_on_case": CASE, "cases.take_next_work": "OH-2"}
+    rpc = FakeRpc(calls | session | named)
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door

@@ -1,0 +1,28 @@
+"""A canned RPC response for a department's statistics."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.unit.gateway_fakes import NAME
+
+COUNTS = dict.fromkeys(
+    ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "overdue", "reopened"), 7
+)
+TIMES = {"decided": 7, "within_promised": 0.975, "within_statutory": 1.0, "median_days": 3, "p90_days": 9}
+ASKED = {"asked": 9, "in_time": 5, "late": 3, "unanswered": 2, "waiting": 1, "median_seconds": 7_000}
+FIGURES: dict[str, Any] = {
+    "department": "civil-affairs",
+    "region": None,
+    "region_name": None,
+    "from": "2025-12",
+    "until": "2026-11",
+    "as_of": "2026-11-24T02:03:04Z",
+    "now": {"open": 12, "status": {"submitted": 12}, "due": {"overdue": 2, "running": 10}},
+    "total": COUNTS | TIMES,
+    "months": [{"month": "2026-11", **COUNTS}, {"month": "2026-10", **COUNTS, "filed": 0}],
+    "regions": [],
+    "channels": [{"channel": "web", **COUNTS}],
+    "items": [{"item": "residence-permit", "item_name": NAME, **COUNTS, **TIMES}],
+    "evidence": ASKED | {"papers": [{"source": "civil-affairs", "paper": "p", "paper_name": NAME, **ASKED}]},
+}

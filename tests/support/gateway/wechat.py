@@ -1,0 +1,26 @@
+"""Builds signed WeChat callbacks."""
+
+from __future__ import annotations
+
+import hashlib
+import time
+from xml.etree import ElementTree
+
+TOKEN = "city-token"
+
+
+def signed(token=TOKEN, at=None, nonce="7"):
+    timestamp = str(int(time.time()) if at is None else at)
+    signature = hashlib.sha1("".join(sorted((token, timestamp, nonce))).encode()).hexdigest()  # noqa: S324
+    return {"signature": signature, "timestamp": timestamp, "nonce": nonce}
+
+
+def message(text, kind="text", **more):
+    parts = {"ToUserName": "city", "FromUserName": "wang", "CreateTime": "1", "MsgType": kind, "Content": text} | more
+    return "<xml>" + "".join(f"<{name}><![CDATA[{value}]]></{name}>" for name, value in parts.items()) + "</xml>"
+
+
+def said(response):
+    reply = {part.tag: part.text for part in ElementTree.fromstring(response.content)}  # noqa: S314
+    assert (reply["ToUserName"], reply["FromUserName"], reply["MsgType"]) == ("wang", "city", "text")
+    return reply["Content"]

@@ -1,0 +1,1 @@
+"""Test drivers and fakes for the identity service."""

@@ -1,0 +1,18 @@
+"""Steps of a citizen's visit to the counter."""
+
+from __future__ import annotations
+
+from services.identity.identifiers import store
+from services.identity.identifiers.domain import Particulars
+from services.identity.persons import assurance_levels
+
+
+def join(driver, clerk, account, number):
+    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number)
+
+
+def say(driver, account, number):
+    """Save an ID number for the account that nobody has checked. This is how it is saved if people type it when they
+    register."""
+    with driver.database.transaction() as session:
+        store.save(session, driver.vault, account.subject, Particulars(id_number=number))

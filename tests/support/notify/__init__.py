@@ -1,0 +1,1 @@
+"""Test drivers for the notify service."""

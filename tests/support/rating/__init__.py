@@ -1,0 +1,1 @@
+"""Test drivers for the rating service."""

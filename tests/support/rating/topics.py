@@ -1,0 +1,53 @@
+"""A test driver for the common topics of ratings."""
+
+from __future__ import annotations
+
+import uuid
+from datetime import date, timedelta
+
+from contracts.actors import Actor
+from services.rating.messages import writing
+from services.rating.saying import queries, store
+from services.rating.saying.grouping import FEWEST, group
+from tests.encounters import MORNING, Case
+from tests.rating_transactions import rating_transaction
+
+MONTH = "2026-03"
+LATER = MORNING + timedelta(days=31)
+
+
+class Office:
+    """A department, and people who tell it something."""
+
+    def __init__(self, database):
+        self.database = database
+        self.code = f"department-{uuid.uuid4()}"
+        self.officer = Actor("dan", "web", roles=("officer",), department=self.code)
+        self.supervisor = Actor("eve", "web", roles=("officer", "supervisor"), department=self.code)
+
+    def call(self, actor, use_case, *arguments, now=LATER, **settings):
+        with self.database.transaction() as session:
+            return use_case(rating_transaction(session, actor, now, **settings), *arguments)
+
+    def rate(self, people=FEWEST, sequence=1, score=1, region="511602", **said):
+        cases = [Case(self.database, department=self.code, region=region) for _ in range(people)]
+        for case in cases:
+            case.rate(sequence, score, **said)
+        return cases
+
+    def write(self, words, kind="complaint", region="511602"):
+        writer, found = Actor(str(uuid.uuid4()), "web"), {"department": self.code, "region": region}
+        message = {"kind": kind, "text": words}
+        return self.call(writer, writing.write_message, message, found, None, None, now=MORNING)["id"]
+
+    def group(self, month=date(2026, 3, 1)):
+        """Group what people have said in a month, as it is done at night."""
+        with self.database.transaction() as session:
+            store.save(session, month, date(2026, 4, 1), group(store.list_said(session, month)))
+
+    def said(self, actor=None, month=None, department=None):
+        groups = self.call(actor or self.supervisor, queries.get_said, month, department)["groups"]
+        return {each["group"]: each for each in groups}
+
+    def texts(self, key, actor=None, cursor=None, limit=None):
+        return self.call(actor or self.officer, queries.list_said, key, MONTH, cursor, limit)
