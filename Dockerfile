@@ -53,7 +53,7 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=installed /opt/onehall /opt/onehall
 # fails if the mirror lacks Debian's security updates
-RUN python -m chassis.libheif
+RUN python -m chassis.util.libheif
 # a volume that is mounted here belongs to the process, which keeps no files elsewhere
 RUN install -d -o 10001 -g 10001 -m 0700 /files
 # A number, so that Kubernetes can verify `runAsNonRoot`. The root file system may be read-only

@@ -13,7 +13,7 @@ from typing import Any
 
 import httpx2
 
-from chassis.database import Database
+from chassis.db.database import Database
 from onehall.local.platform import Platform
 from services.cases.catalogue import files, importing, listing, papers, proofs, publishing
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem

@@ -3,9 +3,9 @@ which it is compared."""
 
 from sqlalchemy import text
 
-from chassis.bus import on_event
-from chassis.database import Session
-from chassis.service import Service
+from chassis.db.database import Session
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.service import Service
 from contracts.envelope import Envelope
 
 _ADD = text("INSERT INTO bench_effects (event_id) VALUES (:event_id)")

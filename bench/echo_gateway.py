@@ -9,8 +9,8 @@ import os
 
 import uvicorn
 
-from chassis import logs
-from chassis.settings import load
+from chassis.config.settings import load
+from chassis.observability import logs
 from gateway.api.callers import CasesActor, Services
 from gateway.app import create_app
 from gateway.rpc import Call, Rpc

@@ -1,7 +1,7 @@
 """The echo service. Its only call returns its argument. Other figures are compared with the speed of this call."""
 
-from chassis.rpc import rpc
-from chassis.service import Service
+from chassis.runtime.rpc import rpc
+from chassis.runtime.service import Service
 
 
 class EchoService(Service):

@@ -20,7 +20,7 @@ import psycopg2
 from psycopg2.extras import execute_values
 
 from bench.filings import measure_echo, prepare
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from onehall.local.platform import Platform
 from services.identity.codes.commands import issue_code

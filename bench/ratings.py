@@ -18,7 +18,7 @@ from unittest.mock import patch
 import psycopg2
 from sqlalchemy import text
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from chassis.migrate import migrate
 from contracts.actors import Actor
 from onehall.local import database

@@ -21,7 +21,7 @@ from pika.connection import Connection
 from psycopg2.extras import execute_values
 
 from bench.logged import logged
-from chassis import history
+from chassis.messaging import event_history
 from chassis.relay.publisher import connection_parameters
 from contracts import topology
 from contracts.envelope import CONTENT_TYPE, Envelope
@@ -124,14 +124,14 @@ def _make_history(url: str) -> None:
     Vacuum and analyse the table afterwards, so that the server does not do this during the measurement.
     """
     this_month = datetime.now(UTC).date().replace(day=1)
-    first = history.after(this_month, -MONTHS)
+    first = event_history.after(this_month, -MONTHS)
     with closing(psycopg2.connect(url)) as connection:
         connection.autocommit = True
         cursor = connection.cursor()
-        for month in history.months(first, history.after(this_month, -1)):
-            for statement in history.make_partition(month):
+        for month in event_history.months(first, event_history.after(this_month, -1)):
+            for statement in event_history.make_partition(month):
                 cursor.execute(statement)
-        cursor.execute(history.LAST_POSITION)
+        cursor.execute(event_history.LAST_POSITION)
         (last,) = cursor.fetchone()
         begin, end = f"{first} 00:00+00", f"{this_month} 00:00+00"
         cursor.execute(_HISTORY, (_ROUTING_KEY, begin, end, begin, HISTORY + 1, last, HISTORY))

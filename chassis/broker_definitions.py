@@ -18,7 +18,7 @@ from typing import Any
 
 import httpx2
 
-from chassis import management
+from chassis.messaging import management_api
 from contracts.broker_accounts import Account, accounts
 
 _MANAGEMENT = "ONEHALL_BROKER_MANAGEMENT_URL"
@@ -77,7 +77,7 @@ def apply(url: str, content: dict[str, Any]) -> None:
     """Send the definitions to the broker. Existing accounts get these passwords and permissions. Accounts that are not
     in `content` stay as they are."""
     try:
-        with management.client(url, _TIMEOUT_SECONDS) as client:
+        with management_api.client(url, _TIMEOUT_SECONDS) as client:
             client.post("/api/definitions", json=content).raise_for_status()
     except httpx2.HTTPStatusError as error:
         sys.exit(

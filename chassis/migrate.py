@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING
 import psycopg2
 from psycopg2.errors import UndefinedTable
 
-from chassis.history import LAST_POSITION, first_partitions
+from chassis.config.settings import database_url
+from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
-from chassis.settings import database_url
 from contracts import topology
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from typing import Any, Protocol
 
 from sqlalchemy import text
 
-from chassis import history
+from chassis.messaging import event_history
 
 
 class Operations(Protocol):
@@ -39,7 +39,8 @@ def run_script(op: Operations, migration: str) -> None:
 
 
 def wake_on_insert(op: Operations, *tables: str) -> None:
-    """Add triggers to these tables, so that new rows wake the timers that wait for them (`chassis.waking`)."""
+    """Add triggers to these tables, so that new rows wake the timers that wait for them
+    (`chassis.runtime.timer_wakeup`)."""
     op.execute(
         """
         CREATE FUNCTION wake() RETURNS trigger LANGUAGE plpgsql AS
@@ -73,7 +74,7 @@ def create_outbox(op: Operations) -> None:
     )
     # the relay reads only unsent rows, so its speed does not depend on the length of the history
     op.execute("CREATE INDEX outbox_unsent ON outbox (id) WHERE position IS NULL")
-    for statement in history.first_partitions(datetime.now(UTC).date()):
+    for statement in event_history.first_partitions(datetime.now(UTC).date()):
         op.execute(statement)
     op.execute(
         """
@@ -147,7 +148,7 @@ def create_dead_letters(op: Operations) -> None:
 
 def create_changes(op: Operations) -> None:
     """Create the tables that say what was changed, and with which settings each process last started
-    (`chassis.changes`)."""
+    (`chassis.db.change_log`)."""
     op.execute(
         """
         CREATE TABLE changes (
@@ -179,8 +180,8 @@ def create_event_types(op: Operations) -> None:
 
 
 def create_inbox(op: Operations) -> None:
-    """Create the tables of `chassis.inbox`: how far the events of each subject were handled, and which events wait for
-    an earlier one."""
+    """Create the tables of `chassis.messaging.inbox`: how far the events of each subject were handled, and which events
+    wait for an earlier one."""
     op.execute(
         """
         CREATE TABLE inbox_cursor (
@@ -206,13 +207,13 @@ def create_inbox(op: Operations) -> None:
 
 
 def create_recently(op: Operations) -> None:
-    """Create the table of what was done a short while ago (`chassis.recently`)."""
+    """Create the table of what was done a short while ago (`chassis.db.deduplication`)."""
     op.execute("CREATE TABLE recently (key bytea PRIMARY KEY, until timestamptz NOT NULL)")
 
 
 def create_schedule(op: Operations) -> None:
-    """Create the table of scheduled events: work that has to happen at a certain time (`chassis.schedule`). A row is
-    deleted after its work was done. After a failure, its `next_at` is later."""
+    """Create the table of scheduled events: work that has to happen at a certain time (`chassis.db.scheduled_events`).
+    A row is deleted after its work was done. After a failure, its `next_at` is later."""
     op.execute(
         """
         CREATE TABLE schedule (
@@ -234,7 +235,7 @@ def create_schedule(op: Operations) -> None:
 
 
 def create_staff_posts(op: Operations) -> None:
-    """Create the table of the posts of staff, as the service `identity` reports them (`chassis.staff_posts`)."""
+    """Create the table of the posts of staff, as the service `identity` reports them (`chassis.domain.staff_posts`)."""
     op.execute(
         """
         CREATE TABLE staff_posts (
@@ -250,7 +251,8 @@ def create_staff_posts(op: Operations) -> None:
 
 
 def create_calendar_revision(op: Operations) -> None:
-    """Create the table that says which calendar of working days is in force (`chassis.calendar_revisions`)."""
+    """Create the table that says which calendar of working days is in force
+    (`chassis.domain.deadline_recalculation`)."""
     op.execute(
         """
         CREATE TABLE calendar_in_force (
@@ -272,8 +274,8 @@ def build_index_of_limits(op: Operations, limits: Collection[str]) -> None:
 
 
 def create_rate_limits(op: Operations) -> None:
-    """Create the table that counts tries for rate limits (`chassis.limits`). If somebody has all their tries again, no
-    row is needed for them."""
+    """Create the table that counts tries for rate limits (`chassis.db.rate_limits`). If somebody has all their tries
+    again, no row is needed for them."""
     op.execute(
         """
         CREATE TABLE rate_limits (

@@ -9,7 +9,7 @@ from importlib.util import find_spec
 
 import click
 
-from chassis.loading import loading
+from chassis.util.startup_tuning import loading
 from cli.outages import is_of_another_release, unavailable
 from contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
 from contracts.installed import require_one_package

@@ -15,9 +15,10 @@ from typing import Any
 import click
 from sqlalchemy import text
 
-from chassis import dead_letters, settings, subscriptions
-from chassis.database import Database
-from chassis.dead_letters import DeadLetters, Filter
+from chassis.config import settings
+from chassis.db.database import Database
+from chassis.messaging import dead_letters, subscriptions
+from chassis.messaging.dead_letters import DeadLetters, Filter
 from cli import at_once, processes
 from cli.answers import Line, State, answer, moment, with_json
 from cli.platform import cases_database

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from chassis import outside
+from chassis.observability import dependency_health
 from cli.answers import State
 from cli.findings import Finding
 
@@ -31,15 +31,18 @@ def _explains(cause: Finding, effect: Finding) -> bool:
 
 def _explains_part(cause: Finding, effect: Finding) -> bool:
     parts = cause.values["part"], effect.values["part"]
-    if parts == (outside.BROKER_RESOURCES, outside.BROKER):
+    if parts == (dependency_health.BROKER_RESOURCES, dependency_health.BROKER):
         return _is_blocked(effect)
     # while the broker is down, its management plugin is, too, and the last alarm that it reported is outdated
-    is_of_broker = parts in ((outside.BROKER, outside.BROKER_MANAGEMENT), (outside.BROKER, outside.BROKER_RESOURCES))
+    is_of_broker = parts in (
+        (dependency_health.BROKER, dependency_health.BROKER_MANAGEMENT),
+        (dependency_health.BROKER, dependency_health.BROKER_RESOURCES),
+    )
     return is_of_broker and not _is_blocked(cause)
 
 
 def _is_blocked(broker: Finding) -> bool:
-    return bool(broker.values["fault"] == outside.BLOCKED)
+    return bool(broker.values["fault"] == dependency_health.BLOCKED)
 
 
 def _late_reader(finding: Finding) -> str | None:

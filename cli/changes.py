@@ -11,9 +11,9 @@ from functools import partial
 import click
 from sqlalchemy import text
 
-from chassis import changes as noted
-from chassis import settings
-from chassis.database import Database
+from chassis.config import settings
+from chassis.db import change_log as noted
+from chassis.db.database import Database
 from cli import at_once
 from cli.answers import Line, State, answer, with_json
 from cli.platform import cases_database, identity_database

@@ -6,7 +6,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 
-from chassis import clock, statusz
+from chassis.observability import statusz
+from chassis.util import clock
 from cli.answers import State
 from cli.findings import Finding
 from cli.processes import Told

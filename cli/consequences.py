@@ -6,16 +6,16 @@ The functions return keys of texts in the catalogue of `cli.findings`.
 
 from __future__ import annotations
 
-from chassis import outside
+from chassis.observability import dependency_health
 from cli import findings
 
 THEIRS = (
-    outside.REGISTER_OF_PERSONS,
-    outside.SEALS,
-    outside.provider(""),
-    outside.register(""),
-    outside.upstream(""),
-    outside.office(""),
+    dependency_health.REGISTER_OF_PERSONS,
+    dependency_health.SEALS,
+    dependency_health.provider(""),
+    dependency_health.register(""),
+    dependency_health.upstream(""),
+    dependency_health.office(""),
 )
 """Prefixes of the names of things that are run by somebody else than the platform's operator, such as registers."""
 
@@ -32,7 +32,7 @@ def without_database(service: str, *, can_read: bool) -> str:
 
 def name_of(part: str) -> str:
     """Return the name that operators read for something that the platform needs, such as "mail server"."""
-    provider = part.removeprefix(outside.provider(""))
+    provider = part.removeprefix(dependency_health.provider(""))
     key = f"part.{provider}"
     if findings.has_words(key):
         return key
@@ -44,18 +44,18 @@ def without_part(part: str) -> str:
     key = f"without-part.{part}"
     if findings.has_words(key):
         return key
-    if part.startswith(outside.upstream("")):
+    if part.startswith(dependency_health.upstream("")):
         return "without-part.upstream"
-    if part.startswith(outside.office("")):
+    if part.startswith(dependency_health.office("")):
         return "without-part.office"
-    return "without-part.register" if part.startswith(outside.register("")) else "without-part.provider"
+    return "without-part.register" if part.startswith(dependency_health.register("")) else "without-part.provider"
 
 
 def fault_of(part: str, fault: str) -> str:
     """Return the key of the text that says what is wrong with a part that the platform needs. For an external login
     (upstream) or its office, the first word of `fault` selects a more exact text."""
     key = f"upstream-fault.{fault.partition(' ')[0]}"
-    is_of_upstream = part.startswith((outside.upstream(""), outside.office("")))
+    is_of_upstream = part.startswith((dependency_health.upstream(""), dependency_health.office("")))
     return key if is_of_upstream and findings.has_words(key) else "part-fails.says"
 
 

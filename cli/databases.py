@@ -9,9 +9,10 @@ from functools import partial
 
 from sqlalchemy import text
 
-from chassis import outside, settings
-from chassis.database import Database
-from chassis.postgres import FAULTS, FULL, NO_CONNECTION, READ_ONLY, fault_of
+from chassis.config import settings
+from chassis.db.database import Database
+from chassis.db.postgres import FAULTS, FULL, NO_CONNECTION, READ_ONLY, fault_of
+from chassis.observability import dependency_health
 from cli import at_once, consequences, next_steps
 from cli.answers import State
 from cli.findings import Finding
@@ -42,7 +43,7 @@ def faults(from_here: Mapping[str, Finding | None], sights: dict[str, list[Sight
     """Yield a finding for each database. `from_here` is the result of `look`. `sights` are the reports of the
     processes, and this function removes the reports about databases from them."""
     for service in topology.SERVICES:
-        reports = sights.pop(f"{outside.DATABASE} {service}", [])
+        reports = sights.pop(f"{dependency_health.DATABASE} {service}", [])
         seen = standing_fault(reports)
         fault = from_here.get(service) or (_failing(service, str(seen.fault)) if seen else None)
         if fault and reports and not seen and fault.values.get("fault") == NO_CONNECTION:

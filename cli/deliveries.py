@@ -9,8 +9,8 @@ from uuid import UUID
 
 import click
 
-from chassis import settings
-from chassis.database import Database, Session
+from chassis.config import settings
+from chassis.db.database import Database, Session
 from cli import known
 from cli.identity import identity_call
 from cli.platform import identity_database

@@ -26,8 +26,8 @@ from urllib.parse import urlsplit
 import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
-from chassis.state_folder import state_folder
-from chassis.trust import authorities
+from chassis.net.ca_bundle import authorities
+from chassis.util.state_folder import state_folder
 from cli import demo_cross_region, demo_joint, demo_logins, demo_rating, demo_words
 from cli.demo_cross_region import CrossingStory
 from cli.demo_joint import JointStory

@@ -10,7 +10,7 @@ from urllib.parse import urljoin
 
 import httpx2
 
-from chassis.trust import authorities
+from chassis.net.ca_bundle import authorities
 from cli.identity import identity_call
 from services.identity.demo_logins import WECOM, ZHELIBAN, logins, posts
 from services.identity.staff import offices

@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 
 import click
 
-from chassis.hardening import is_elsewhere
-from chassis.settings import load_local_environment, local_environment
+from chassis.config.hardening_checks import is_elsewhere
+from chassis.config.settings import load_local_environment, local_environment
 
 BASE, IDENTITY, CASES, RATING = (
     "ONEHALL_BASE_URL",
@@ -61,7 +61,7 @@ def is_real(name: str, address: str) -> bool:
     # these load slowly, and a local run does not need them here
     from sqlalchemy import text
 
-    from chassis.database import Database
+    from chassis.db.database import Database
 
     with Database(address, pool_size=1).transaction() as session:
         return bool(session.execute(text(IS_REAL[name])).scalar_one())

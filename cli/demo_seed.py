@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 
 import click
 
-from chassis.database import Database
-from chassis.settings import database_url
+from chassis.config.settings import database_url
+from chassis.db.database import Database
 from cli.identity import identity_call
 from cli.platform import OperatorSettings
 from services.cases.partners.demo import seed_partner

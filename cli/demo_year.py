@@ -16,10 +16,13 @@ from typing import Final
 import click
 from sqlalchemy import text
 
-from chassis import clock, history, places, settings
-from chassis.calendars import published
-from chassis.database import Database, Session
-from chassis.working_days import day_of
+from chassis.config import settings
+from chassis.db.database import Database, Session
+from chassis.domain import places
+from chassis.domain.calendars import published
+from chassis.domain.working_days import day_of
+from chassis.messaging import event_history
+from chassis.util import clock
 from cli import invented_messages
 from cli.identity import at_once, identity_call, sealing
 from cli.invented_cases import DEPARTMENT, Person, Staff, Year
@@ -94,7 +97,7 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
     with database.transaction() as session:
         if (last := last_month(session, people)) is None:
             now = clock.now()
-            last = history.after(day_of(now).replace(day=1), -1)
+            last = event_history.after(day_of(now).replace(day=1), -1)
             Year(within(session, catalogue, now), people, staff, last, store.write).play()
     return last
 

@@ -8,8 +8,8 @@ from urllib.parse import urlsplit
 
 import click
 
-from chassis.hardening import is_elsewhere
-from chassis.settings import load_local_environment, local_environment
+from chassis.config.hardening_checks import is_elsewhere
+from chassis.config.settings import load_local_environment, local_environment
 from cli import demo_place
 from cli.kept_mails import PLACES, KeptMails
 from cli.platform import operator_settings

@@ -14,8 +14,9 @@ from typing import Any, BinaryIO
 
 import click
 
-from chassis import disk, outside, settings, statusz
-from chassis.state_folder import state_folder
+from chassis.config import settings
+from chassis.observability import dependency_health, disk_space, statusz
+from chassis.util.state_folder import state_folder
 from cli import (
     at_once,
     causes,
@@ -187,7 +188,7 @@ def _about_seals(told: Iterable[Told]) -> Iterator[Finding]:
     if seen:
         most = max(seen, key=lambda each: int(each["number"]))
         values = {"number": most["number"], "reason": most["reason"]}
-        hurt = consequences.without_part(outside.SEALS)
+        hurt = consequences.without_part(dependency_health.SEALS)
         since = datetime.fromisoformat(most["since"])
         yield Finding(State.WRONG, "seals-refused", values, since, hurt=hurt, more={"is_theirs": True})
 
@@ -218,7 +219,7 @@ def _about_proxies(told: Iterable[Told]) -> Iterator[Finding]:
 
 def _about_part(part: str, seen: Sequence[Sight]) -> Finding:
     fault = standing_fault(seen)
-    provider = part.removeprefix(outside.provider(""))
+    provider = part.removeprefix(dependency_health.provider(""))
     values, name = {"part": part, "provider": provider, "name": part.partition(" ")[2]}, consequences.name_of(part)
     if fault is None:
         last = max((each.at for each in seen), default=None)
@@ -240,16 +241,16 @@ def _about_part(part: str, seen: Sequence[Sight]) -> Finding:
 
 
 def _step_for(part: str, process: str) -> str:
-    if part in (outside.BROKER, outside.BROKER_MANAGEMENT, outside.BROKER_RESOURCES):
-        return next_steps.look_at_server(outside.BROKER)
-    if part == outside.SCANNER:
+    if part in (dependency_health.BROKER, dependency_health.BROKER_MANAGEMENT, dependency_health.BROKER_RESOURCES):
+        return next_steps.look_at_server(dependency_health.BROKER)
+    if part == dependency_health.SCANNER:
         return next_steps.look_at_server(part)
-    if part.startswith(outside.register("")) and part != outside.REGISTER_OF_PERSONS:
-        return f"onehall registry check {part.removeprefix(outside.register(''))}"
-    if part.startswith(outside.upstream("")):
-        return f"onehall upstream try {part.removeprefix(outside.upstream(''))}"
-    if part.startswith(outside.office("")):
-        return f"onehall upstream staff {part.removeprefix(outside.office(''))}"
+    if part.startswith(dependency_health.register("")) and part != dependency_health.REGISTER_OF_PERSONS:
+        return f"onehall registry check {part.removeprefix(dependency_health.register(''))}"
+    if part.startswith(dependency_health.upstream("")):
+        return f"onehall upstream try {part.removeprefix(dependency_health.upstream(''))}"
+    if part.startswith(dependency_health.office("")):
+        return f"onehall upstream staff {part.removeprefix(dependency_health.office(''))}"
     return next_steps.log_of(process)
 
 
@@ -278,7 +279,7 @@ def _about_disk(told: object) -> Iterator[Finding]:
 def _about_disks_of(told: Iterable[Told]) -> Iterator[Finding]:
     """Yield one finding, about the fullest disk. A process of an earlier release does not tell of its disk."""
     said = [(each.name, (each.said or {}).get(statusz.DISK_FREE)) for each in told]
-    disks = [(name, disk.Free(free["size"], free["ratio"])) for name, free in said if free]
+    disks = [(name, disk_space.Free(free["size"], free["ratio"])) for name, free in said if free]
     if not disks:
         return
     name, free = min(disks, key=lambda each: (each[1].size >= LEAST_FREE_BYTES, each[1].ratio))
@@ -286,7 +287,7 @@ def _about_disks_of(told: Iterable[Told]) -> Iterator[Finding]:
     says = ("disk.of-process",)
     if free.size < LEAST_FREE_BYTES:
         yield Finding(State.WRONG, "disk-full", values, next="df -h", says=says)
-    elif free.ratio < disk.FILLING:
+    elif free.ratio < disk_space.FILLING:
         yield Finding(State.NOTE, "disk-filling", values, next="df -h", says=says)
     else:
         yield Finding(State.WELL, "disk-free", values, says=says)

@@ -9,8 +9,8 @@ from datetime import UTC, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis import certificates
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.net import tls_expiry
 from cli import at_once
 from cli.answers import State
 from cli.findings import Finding
@@ -87,8 +87,8 @@ def _of_servers() -> list[Finding]:
     now = datetime.now(UTC)
     found = []
     shown = (os.environ.get(name, "") for name in ("ONEHALL_BASE_URL", "AMQP_URI", "ONEHALL_DEPARTMENTS_BROKER_URL"))
-    for name, (host, port) in certificates.named_in(shown).items():
-        ends_at = certificates.end_of(host, port)
+    for name, (host, port) in tls_expiry.named_in(shown).items():
+        ends_at = tls_expiry.end_of(host, port)
         if ends_at < now + SOON:
             found.append(_ending("certificate", name, ends_at, now, None))
     return found

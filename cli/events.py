@@ -11,10 +11,11 @@ from typing import Any
 import click
 from sqlalchemy import text
 
-from chassis import dead_letters, settings, skipped_events, subscriptions
-from chassis.database import Database
-from chassis.dead_letters import DeadLetter, DeadLetters, Filter
-from chassis.inbox import PredecessorMissing
+from chassis.config import settings
+from chassis.db.database import Database
+from chassis.messaging import dead_letter_discard, dead_letters, subscriptions
+from chassis.messaging.dead_letters import DeadLetter, DeadLetters, Filter
+from chassis.messaging.inbox import PredecessorMissing
 from cli import known, queues, replays
 from cli.platform import broker_uri
 from contracts import topology, typed
@@ -101,7 +102,7 @@ def discard(subscriber: str | None, wanted: Filter, everything: bool) -> None:
         subscriber,
         wanted,
         "discarded",
-        lambda letter, letters: skipped_events.discard(letters, letter, _database_of(letter)),
+        lambda letter, letters: dead_letter_discard.discard(letters, letter, _database_of(letter)),
     )
 
 

@@ -11,9 +11,10 @@ from urllib.parse import unquote, urlsplit
 import httpx2
 from sqlalchemy import text
 
-from chassis import hardening, settings, statusz
-from chassis.database import Database
-from chassis.trust import authorities_for
+from chassis.config import hardening_checks, settings
+from chassis.db.database import Database
+from chassis.net.ca_bundle import authorities_for
+from chassis.observability import statusz
 from cli import at_once, policies, processes
 from cli.answers import State
 from cli.findings import Finding
@@ -57,7 +58,7 @@ def find(network: bytes | None = None) -> list[Finding]:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
     found += [*_about_settings(told), *_about_broker(told), *_about_roles(), *_about_ports()]
     # a process of an earlier release does not judge its settings
-    if silent := sorted({each.process for each in told if hardening.ENTRY not in (each.said or {})}):
+    if silent := sorted({each.process for each in told if hardening_checks.ENTRY not in (each.said or {})}):
         found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
     if network is None and "KUBERNETES_SERVICE_HOST" in os.environ:
         found.append(Finding(State.NOTE, "weak-policies", next=policies.COMMAND))
@@ -69,13 +70,13 @@ def _about_settings(told: Iterable[Told]) -> Iterator[Finding]:
     more secrets together than any process does."""
     names: defaultdict[str, set[str]] = defaultdict(set)
     where: defaultdict[str, set[str]] = defaultdict(set)
-    weak = [(each.process, (each.said or {}).get(hardening.ENTRY, {})) for each in told]
-    for process, broken in [*weak, (_THIS, hardening.judge(os.environ))]:
+    weak = [(each.process, (each.said or {}).get(hardening_checks.ENTRY, {})) for each in told]
+    for process, broken in [*weak, (_THIS, hardening_checks.judge(os.environ))]:
         for rule, found in broken.items():
             names[rule] |= set(found)
             where[rule].add(process)
-    skipped = hardening.skipped(os.environ)
-    for rule in hardening.RULES:
+    skipped = hardening_checks.skipped(os.environ)
+    for rule in hardening_checks.RULES:
         if names[rule]:
             values = {"settings": ", ".join(sorted(names[rule])), "processes": ", ".join(sorted(where[rule]))}
             yield Finding(State.NOTE if rule == "left" else State.WRONG, f"weak-{rule}", values, hurt=f"weak.{rule}")
@@ -89,7 +90,7 @@ def _about_broker(told: Iterable[Told]) -> Iterator[Finding]:
     """Yield a finding for each of our accounts at the broker that may do more than it needs, or one about all."""
     accounts: defaultdict[str, set[str]] = defaultdict(set)
     for each in told:
-        for account, rights in (each.said or {}).get(hardening.BROKER_RIGHTS, {}).items():
+        for account, rights in (each.said or {}).get(hardening_checks.BROKER_RIGHTS, {}).items():
             accounts[account] |= set(rights)
     if not accounts:
         yield Finding(State.NOTE, "broker-rights-unseen")

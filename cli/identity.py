@@ -12,9 +12,9 @@ from typing import Any
 
 import click
 
-import chassis.sealing
-from chassis import changes
-from chassis.database import Session
+import chassis.crypto.encryption
+from chassis.db import change_log
+from chassis.db.database import Session
 from cli.platform import identity_database, operator_settings
 from contracts.access import COMMAND_LINE
 from contracts.actors import Actor
@@ -41,7 +41,7 @@ def hand() -> Actor:
 
 def note_change(session: Session, kind: str, name: str, what: str) -> None:
     """Record for `onehall changes` that the operator at the command line has changed something."""
-    changes.note(session, kind, name, what, hand().subject)
+    change_log.note(session, kind, name, what, hand().subject)
 
 
 def identity_call() -> Call:
@@ -110,9 +110,9 @@ def keys_of(name: str) -> tuple[str, str | None] | None:
     return (key.get_secret_value(), other.get_secret_value() if other else None) if key else None
 
 
-def seal_under(keys: tuple[str, str | None], purpose: str) -> chassis.sealing.Seal:
+def seal_under(keys: tuple[str, str | None], purpose: str) -> chassis.crypto.encryption.Seal:
     key, other = keys
-    return chassis.sealing.Seal(key, purpose, other)
+    return chassis.crypto.encryption.Seal(key, purpose, other)
 
 
 def _cookie_keys() -> tuple[str, str | None]:

@@ -21,8 +21,8 @@ from typing import Any, Final
 from PIL import Image, ImageDraw, ImageFilter
 from sqlalchemy import text
 
-from chassis import history
-from chassis.working_days import WEEKDAYS, add_days, start_of
+from chassis.domain.working_days import WEEKDAYS, add_days, start_of
+from chassis.messaging import event_history
 from contracts.actors import Actor
 from contracts.correction_reasons import UNREADABLE
 from services.cases import commands
@@ -109,7 +109,7 @@ class Year:
         return self._numbers
 
     def _month(self, ago: int) -> Iterator[Story]:
-        month = history.after(self._last, -ago)
+        month = event_history.after(self._last, -ago)
         for n in range(ORDINARY):
             yield self._approved((PERMIT, CARD)[n % 2], add_days(WEEKDAYS, month, n), 1)
         for n in range(SLOW.get(ago, 0)):
@@ -185,9 +185,9 @@ class Year:
     def _date_events(self) -> None:
         """Move the times of the invented events into the past, since the statistics count events by their time."""
         session = self._tx.session
-        for month in history.months(history.after(self._last, 1 - MONTHS), self._last):
-            if not session.execute(_HAS_TABLE, {"name": history.partition(month)}).scalar_one():
-                for statement in history.make_partition(month):
+        for month in event_history.months(event_history.after(self._last, 1 - MONTHS), self._last):
+            if not session.execute(_HAS_TABLE, {"name": event_history.partition(month)}).scalar_one():
+                for statement in event_history.make_partition(month):
                     session.execute(text(statement))
         session.execute(_DATE_EVENTS, {"numbers": self._numbers})
 

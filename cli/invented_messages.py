@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Final
 
-from chassis.working_days import WEEKDAYS, add_days, start_of
+from chassis.domain.working_days import WEEKDAYS, add_days, start_of
 from cli.invented_cases import DEPARTMENT, Person, Staff
 from services.rating.messages.acting import act_on_message
 from services.rating.messages.writing import write_message

@@ -11,10 +11,10 @@ from typing import Any
 
 import click
 
-from chassis import resealing
-from chassis.database import Database
-from chassis.resealing import SealedColumn
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db import key_rotation
+from chassis.db.database import Database
+from chassis.db.key_rotation import SealedColumn
 from cli.identity import key_name, keys_of, note_change, seal, seal_under, sealing, vault
 from cli.platform import cases_database, identity_database
 from services.cases import sealed_columns as of_cases
@@ -164,7 +164,7 @@ def _reseal_columns(
     not be decrypted, unless those values are soon deleted anyway."""
     lost = []
     for column in columns:
-        count, unopened = resealing.reseal(database, column, seal_for(column.purpose))
+        count, unopened = key_rotation.reseal(database, column, seal_for(column.purpose))
         click.echo(f"{count} of {column.name} were encrypted again")
         if unopened and column.is_lasting:
             lost.append(f"{unopened} of {column.name} ({key_name(key)})")

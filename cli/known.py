@@ -5,8 +5,8 @@ from __future__ import annotations
 
 from sqlalchemy import text
 
-from chassis import settings
-from chassis.database import Database, Session
+from chassis.config import settings
+from chassis.db.database import Database, Session
 from cli.platform import cases_database, identity_database
 from contracts import topology
 from contracts.errors import NotFound

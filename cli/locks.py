@@ -11,8 +11,8 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis import settings
-from chassis.database import Database, Session
+from chassis.config import settings
+from chassis.db.database import Database, Session
 from cli import at_once, next_steps
 from cli.answers import State
 from cli.findings import Finding

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
-from chassis import outside
+from chassis.observability import dependency_health
 from cli.answers import State
 from cli.findings import Finding
 from cli.platform import identity_database
@@ -25,7 +25,7 @@ class Logins:
     def without_removed(self, seen: Mapping[str, list[Sight]]) -> dict[str, list[Sight]]:
         """Drop the reports about logins that were removed, also if another one has the name now. A process remembers
         its last request until it stops."""
-        kinds = (outside.upstream, outside.office)
+        kinds = (dependency_health.upstream, dependency_health.office)
         current = {
             part: reports for part, reports in seen.items() if not part.startswith(tuple(of("") for of in kinds))
         }

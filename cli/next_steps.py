@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from chassis.state_folder import state_folder
+from chassis.util.state_folder import state_folder
 
 _SERVERS = {"broker": "rabbitmq", "database": "postgres", "virus scanner": "clamav"}
 """The names of servers in Compose, by the names that `onehall doctor` uses."""

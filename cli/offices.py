@@ -10,7 +10,7 @@ from pathlib import Path
 
 import click
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from cli.identity import identity_call, note_change, sealing
 from services.identity.accounts.roles import Post
 from services.identity.notices import office_lists

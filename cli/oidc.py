@@ -15,7 +15,7 @@ import httpx2
 from authlib.common.security import generate_token
 from authlib.integrations.httpx_client import OAuth2Client
 
-from chassis.trust import authorities
+from chassis.net.ca_bundle import authorities
 
 _MAX_STEPS = 10
 DEVICE_CODE = "urn:ietf:params:oauth:grant-type:device_code"

@@ -5,8 +5,8 @@ from __future__ import annotations
 import os
 import shutil
 
-from chassis.postgres import fault_of
-from chassis.state_folder import state_folder
+from chassis.db.postgres import fault_of
+from chassis.util.state_folder import state_folder
 from contracts.errors import ServiceUnavailable
 
 _WHY = {

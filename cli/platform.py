@@ -10,8 +10,8 @@ import click
 from pydantic import SecretStr
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
-from chassis import settings
-from chassis.database import Database
+from chassis.config import settings
+from chassis.db.database import Database
 
 
 class OperatorSettings(BaseSettings):

@@ -1,4 +1,4 @@
-"""Asks every running process of the platform for its state. `chassis.statusz` gives the answer there."""
+"""Asks every running process of the platform for its state. `chassis.observability.statusz` gives the answer there."""
 
 from __future__ import annotations
 
@@ -13,9 +13,10 @@ from typing import Any
 
 import httpx2
 
-from chassis import settings, statusz
-from chassis.state_folder import state_folder
-from chassis.trust import authorities_for
+from chassis.config import settings
+from chassis.net.ca_bundle import authorities_for
+from chassis.observability import statusz
+from chassis.util.state_folder import state_folder
 from cli import at_once
 from contracts import topology
 

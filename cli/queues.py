@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 import click
 from sqlalchemy import text
 
-from chassis import settings
-from chassis.database import Database
-from chassis.relay.depths import REMEMBERED
+from chassis.config import settings
+from chassis.db.database import Database
+from chassis.relay.queue_depths import REMEMBERED
 from cli import at_once, next_steps, processes
 from cli.answers import State, answer, clock, moment, with_json
 from cli.findings import Finding

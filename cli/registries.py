@@ -11,7 +11,7 @@ from typing import Any
 
 import click
 
-from chassis import settings
+from chassis.config import settings
 from cli.identity import note_change
 from cli.platform import cases_database
 from services.cases.catalogue.live import LiveCatalogue

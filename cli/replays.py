@@ -8,8 +8,9 @@ from datetime import UTC, datetime
 import click
 from sqlalchemy import text
 
-from chassis import replays, settings, subscriptions
-from chassis.database import Database, Session
+from chassis.config import settings
+from chassis.db.database import Database, Session
+from chassis.messaging import replays, subscriptions
 from contracts import topology
 
 BEGINNING = "beginning"

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis import outside
+from chassis.observability import dependency_health
 from cli.processes import Told
 from contracts import topology
 
@@ -40,7 +40,7 @@ def reported(told: Iterable[Told]) -> dict[str, list[Sight]]:
     for each in told:
         parts: Mapping[str, Any] = each.said["parts"] if each.said else {}
         for part, seen in parts.items():
-            name = f"{part} {services.get(each.process)}" if part == outside.DATABASE else part
+            name = f"{part} {services.get(each.process)}" if part == dependency_health.DATABASE else part
             known = sights[name]
             if seen:
                 times = (datetime.fromisoformat(seen["since"]), datetime.fromisoformat(seen["at"]))

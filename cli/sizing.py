@@ -16,7 +16,7 @@ from typing import Any
 
 import click
 
-from chassis.yaml_files import read, read_shipped
+from chassis.util.yaml_files import read, read_shipped
 from cli import machines
 from contracts import topology
 

@@ -11,7 +11,7 @@ from typing import Final
 
 import click
 
-from chassis import settings
+from chassis.config import settings
 from cli.take_over_report import Report
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.files import MAX_SENT

@@ -14,10 +14,11 @@ from typing import TYPE_CHECKING, Final
 import click
 from pydantic import SecretStr
 
-from chassis import clock, settings
-from chassis.calendars import published
-from chassis.database import Database, Session
-from chassis.limit_settings import LimitSettings
+from chassis.config import settings
+from chassis.db.database import Database, Session
+from chassis.domain.calendars import published
+from chassis.domain.deadline_settings import LimitSettings
+from chassis.util import clock
 from cli.identity import identity_call, note_change, sealing
 from cli.platform import cases_database
 from cli.progress import Progress

@@ -13,7 +13,7 @@ def is_competent(actor: Actor, department: str | None, region: str) -> bool:
     """Whether the actor may work for this `department` in this `region`.
 
     Staff at a hall are competent in the hall's region. Programs, and officers without a hall, are competent everywhere.
-    Work without a region belongs to the whole department. `chassis.areas` has the same rule in SQL.
+    Work without a region belongs to the whole department. `chassis.domain.region_filter` has the same rule in SQL.
     """
     if department is None or actor.department != department:
         return False

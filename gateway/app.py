@@ -14,7 +14,7 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
-from chassis.webhooks.addresses import Resolver
+from chassis.webhooks.ssrf_guard import Resolver
 from gateway import acts, api, assets, callbacks, documents, health, oauth, openapi, wechat
 from gateway.api.officials import TOLD_FOR_SECONDS
 from gateway.api.uploads import SaysVersion

@@ -10,7 +10,8 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_add
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from chassis import clock, context, statusz
+from chassis.observability import statusz
+from chassis.util import clock, request_context
 
 Network = IPv4Network | IPv6Network
 
@@ -40,7 +41,7 @@ class CallerAddress:
             peer = scope["client"][0] if scope.get("client") else None
             forwarded = ",".join(Headers(scope=scope).getlist("x-forwarded-for"))
             address, is_forwarded = _follow(peer, forwarded, self._proxies)
-            context.address.set(address)
+            request_context.address.set(address)
             if scope["path"] not in _PROBES:
                 self._unknown.note(address if is_forwarded else None)
         await self._app(scope, receive, send)

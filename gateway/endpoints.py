@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from chassis.webhooks import addresses
-from chassis.webhooks.addresses import AddressRefused, HostNotFound, Networks, Resolve, ResolverBusy, UrlRefused
+from chassis.webhooks import ssrf_guard
+from chassis.webhooks.ssrf_guard import AddressRefused, HostNotFound, Networks, Resolve, ResolverBusy, UrlRefused
 from contracts.errors import InvalidInput, ServiceUnavailable
 
 
@@ -19,10 +19,10 @@ class Endpoints:
     async def require_allowed(self, url: str, owner: str) -> None:
         """Raise `InvalidInput` for a URL that webhooks must not call. The address is checked again for each
         connection."""
-        addresses.asking_for.set(owner)
+        ssrf_guard.asking_for.set(owner)
         try:
-            endpoint = addresses.parse(url, plain_at_loopback=self._plain_at_loopback)
-            await addresses.find(endpoint.host, endpoint.port, self._resolve, self._networks)
+            endpoint = ssrf_guard.parse(url, plain_at_loopback=self._plain_at_loopback)
+            await ssrf_guard.find(endpoint.host, endpoint.port, self._resolve, self._networks)
         except UrlRefused as error:
             raise _fault(error.args[0]) from error
         except HostNotFound as error:

@@ -13,7 +13,7 @@ from starlette.exceptions import HTTPException
 from starlette.responses import RedirectResponse, Response
 from starlette.types import Scope
 
-from chassis import context
+from chassis.util import request_context
 from contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceError, SessionEnded, StepUpRequired
 from gateway import problems
 from gateway.files.multipart import EmptyForm
@@ -95,7 +95,7 @@ def answer(
         headers=headers,
         problem=problem,
         detail=problems.detail_of(problem, page.say, extensions),
-        request_id=context.correlation_id.get(),
+        request_id=request_context.correlation_id.get(),
         errors=extensions.get("errors", ()),
         others=others,
         principals=principals,

@@ -6,7 +6,7 @@ from fastapi import APIRouter, HTTPException, Request
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 from starlette.responses import JSONResponse, Response
 
-from chassis import statusz
+from chassis.observability import statusz
 from gateway.rpc.client import rpc_of
 
 router = APIRouter(include_in_schema=False)

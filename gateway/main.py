@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import uvicorn
 
-from chassis import certificates, http, logs
-from chassis.settings import load
+from chassis.config.settings import load
+from chassis.net import tls_expiry
+from chassis.observability import http_server, logs
 from gateway.app import create_app
 from gateway.rpc import Rpc
 from gateway.rpc.broker import Broker
@@ -26,8 +27,8 @@ def main() -> None:
         Direct(settings.service_urls, settings.rpc_secret.get_secret_value()),
     )
     if settings.has_own_metrics_port:
-        http.serve(settings.http_host, settings.http_port, {"/healthz": http.check(lambda: True)})
-    certificates.watch(settings.base_url, settings.amqp_uri.get_secret_value(), settings.departments_broker_url)
+        http_server.serve(settings.http_host, settings.http_port, {"/healthz": http_server.check(lambda: True)})
+    tls_expiry.watch(settings.base_url, settings.amqp_uri.get_secret_value(), settings.departments_broker_url)
     uvicorn.run(
         create_app(settings, rpc),
         host=settings.http_host,

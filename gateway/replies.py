@@ -11,7 +11,7 @@ import unicodedata
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
 
-from chassis import context
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import CaseAlreadyRated, NotFound
 from gateway.rpc.client import Rpc
@@ -60,7 +60,7 @@ async def rate(rpc: Rpc, reply: Reply) -> str | None:
         # the case was reopened, or its applicant no longer allows access without signing in
         return NOT_INVITED
     # count attempts for each person, because all replies come from the provider's address
-    context.address.set(f"reply {subject}"[:100])
+    request_context.address.set(f"reply {subject}"[:100])
     return await _rate(rpc, number, code, score)
 
 

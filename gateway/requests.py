@@ -12,7 +12,7 @@ from starlette.datastructures import Headers, MutableHeaders
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from chassis import context
+from chassis.util import request_context
 from gateway import acts, metrics
 from gateway.errors import answer, shown_path
 from gateway.languages import is_language
@@ -53,7 +53,7 @@ class RequestContext:
             return
         headers = Headers(scope=scope)
         request_id = correlation_id_of(headers.get("x-request-id"))
-        context.enter(request_id, headers.get("traceparent"))
+        request_context.enter(request_id, headers.get("traceparent"))
         # the API saves here who calls (`gateway.api.callers`)
         state = scope.setdefault("state", {})
         status, began = 500, time.perf_counter()
@@ -72,7 +72,7 @@ class RequestContext:
                 status, answered = message["status"], time.perf_counter()
                 answer = MutableHeaders(scope=message)
                 answer["X-Request-ID"] = request_id
-                answer["traceparent"] = context.traceparent.get() or ""
+                answer["traceparent"] = request_context.traceparent.get() or ""
             await send(message)
 
         try:

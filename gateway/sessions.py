@@ -28,7 +28,7 @@ from cryptography.exceptions import InvalidTag
 from fastapi import Request
 from starlette.responses import Response
 
-from chassis.sealing import cipher_of
+from chassis.crypto.encryption import cipher_of
 from contracts.actors import Actor
 from contracts.errors import NotFound, SessionEnded
 from gateway.cache import TimedCache

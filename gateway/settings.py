@@ -9,7 +9,7 @@ from typing import Annotated, Any, Self
 from pydantic import Field, SecretStr, field_validator, model_validator
 from pydantic_settings import SettingsConfigDict
 
-from chassis.settings import PathSecret, RpcSettings, SealingKey, TimeZone
+from chassis.config.settings import PathSecret, RpcSettings, SealingKey, TimeZone
 from chassis.webhooks.settings import WebhookAddresses
 from gateway.files.settings import FileSettings
 from gateway.languages import LANGUAGES

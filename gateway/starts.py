@@ -1,12 +1,12 @@
 """Tells `identity` that the gateway has started, so that it notes what is new since the last start
-(`chassis.changes`)."""
+(`chassis.db.change_log`)."""
 
 from __future__ import annotations
 
 import asyncio
 
-from chassis import statusz
-from chassis.fingerprints import fingerprints
+from chassis.config.settings_fingerprints import fingerprints
+from chassis.observability import statusz
 from contracts.actors import SYSTEM
 from contracts.errors import ServiceError
 from contracts.release import commit

@@ -21,8 +21,8 @@ from joserfc import jws
 from joserfc.errors import JoseError
 from joserfc.jwk import ECKey
 
-from chassis import dpop
-from chassis.clock import timestamp
+from chassis.crypto import dpop
+from chassis.util.clock import timestamp
 from contracts import actors
 from contracts.actors import CHANNELS, CHECKS, Actor, Mandate
 from contracts.errors import ServiceUnavailable, SessionEnded

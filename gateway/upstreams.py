@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable
 from functools import cached_property
 from typing import Any
 
-from chassis.direct_calls import secret_of
+from chassis.runtime.rpc_over_http import secret_of
 from contracts.errors import NotFound, ServiceUnavailable
 from gateway.rpc.calls import Call, InternalError, result_of
 from gateway.rpc.direct import Direct

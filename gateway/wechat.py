@@ -18,8 +18,8 @@ from xml.etree import ElementTree
 from fastapi import APIRouter, HTTPException, Query, Request
 from starlette.responses import PlainTextResponse, Response
 
-from chassis import clock, context
-from chassis.typed_codes import ALPHABET, LENGTH
+from chassis.util import clock, request_context
+from chassis.util.readable_codes import ALPHABET, LENGTH
 from contracts import typed
 from contracts.errors import NotFound, ServiceError, TooManyAttempts
 from gateway.callbacks import Receipt, settle
@@ -80,7 +80,7 @@ async def answer_message(request: Request, signature: Said = "", timestamp: Said
     if said.get("MsgType") == "event" and said.get("Event") != "subscribe":
         return PlainTextResponse("success")
     # all messages come from WeChat's servers, so attempts are counted for each user and not for each address
-    context.address.set(f"wechat {said.get('FromUserName', '')}"[:100])
+    request_context.address.set(f"wechat {said.get('FromUserName', '')}"[:100])
     rpc, say = rpc_of(request), CATALOGUES[LANGUAGE]
     text = _link(request, said) or await _rate(rpc, say, said) or await _answer(rpc, say, said.get("Content", ""))
     return Response(_reply(said, text), media_type="application/xml")

@@ -12,7 +12,7 @@ import httpx2
 import psycopg2
 from psycopg2.extras import execute_values
 
-from chassis.history import LAST_POSITION
+from chassis.messaging.event_history import LAST_POSITION
 from contracts import topology
 from contracts.envelope import Envelope
 from contracts.events import CaseSubmitted

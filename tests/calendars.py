@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from chassis.working_days import WEEKDAYS
+from chassis.domain.working_days import WEEKDAYS
 
 
 class WithDayOff:

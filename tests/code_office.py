@@ -6,7 +6,7 @@ import uuid
 from collections.abc import Collection
 from typing import Any
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify import store
 from services.notify.channels.base import Provider
 from services.notify.codes import Code

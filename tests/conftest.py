@@ -11,7 +11,7 @@ import hypothesis
 import pytest
 import trustme
 
-from chassis import outside
+from chassis.observability import dependency_health
 from onehall.local import broker, database
 from onehall.local.platform import Platform
 from tests import push_service
@@ -65,7 +65,7 @@ def pytest_sessionfinish() -> None:
 @pytest.fixture(scope="module", autouse=True)
 def no_known_outages() -> None:
     """Forget the outages that earlier modules have caused. A process remembers the state of everything outside it."""
-    outside._seen.update(dict.fromkeys(outside._seen))
+    dependency_health._seen.update(dict.fromkeys(dependency_health._seen))
 
 
 @pytest.fixture(scope="session")

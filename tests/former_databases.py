@@ -12,7 +12,7 @@ import pytest
 from psycopg2 import sql
 
 import services
-from chassis.database import Database
+from chassis.db.database import Database
 from chassis.migrate import migrate
 from onehall.local import database
 from onehall.local.platform import Platform

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 
-from chassis.working_days import LOCAL
+from chassis.domain.working_days import LOCAL
 from tests.id_numbers import new_id_number
 
 NOW = datetime(2026, 12, 24, 2, 0, tzinfo=UTC)

@@ -1,6 +1,6 @@
 """Finds writes that survive a rollback.
 
-A connection sends no `BEGIN` for a statement that looks like a plain read (`chassis.transactions`). If its function
+A connection sends no `BEGIN` for a statement that looks like a plain read (`chassis.db.pipelining`). If its function
 writes, the write is kept although the transaction fails. So during the integration tests each such statement is sent in
 a transaction that may only read, and PostgreSQL refuses the write.
 """
@@ -14,7 +14,7 @@ from typing import Any, Final
 import psycopg2
 import pytest
 
-from chassis.transactions import LightConnection, LightCursor
+from chassis.db.pipelining import LightConnection, LightCursor
 
 _READ_ONLY: Final = b"SET TRANSACTION READ ONLY\n;"
 

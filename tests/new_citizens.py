@@ -13,7 +13,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from services.identity import demo
 from services.identity.assurance import CHECKED

@@ -12,8 +12,8 @@ from typing import Any
 import psycopg2
 from sqlalchemy import text
 
-from chassis.database import Database
-from chassis.schedule import Due
+from chassis.db.database import Database
+from chassis.db.scheduled_events import Due
 from onehall.local.platform import Platform
 from services.rating import nights
 from services.rating.figures.counting import FACTS, Place

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from chassis import polling
+from chassis.util import poll_intervals
 from onehall.local.platform import Platform
 
 # packages are installed through the proxy, but our own servers are reached directly
@@ -22,8 +22,8 @@ for _name in ("NO_PROXY", "no_proxy"):
 @contextmanager
 def fresh(state: Path, port: int, replicas: int = 1, poll_scale: float | None = None) -> Iterator[Platform]:
     """Yield a new platform that is not started yet. After the block, it is stopped and removed, whatever state it is
-    in. `poll_scale` shortens its polling intervals (`chassis.polling`)."""
-    scale = {polling.VARIABLE: str(poll_scale)} if poll_scale else {}
+    in. `poll_scale` shortens its polling intervals (`chassis.util.poll_intervals`)."""
+    scale = {poll_intervals.VARIABLE: str(poll_scale)} if poll_scale else {}
     platform = Platform(state, port, replicas, settings=os.environ | scale)
     platform.down()
     shutil.rmtree(platform.state.folder, ignore_errors=True)

@@ -12,7 +12,7 @@ from typing import Any, cast
 
 from sqlalchemy import select, text
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from services.notify import store
 from services.notify.api import ApiUnavailable
 from services.notify.channels.base import Provider

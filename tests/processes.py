@@ -61,7 +61,7 @@ def wait_until(what: str, holds: Callable[[], T], seconds: float = SLOW) -> T:
 
 class Failpoint:
     """A named place in our code at which a process stops itself, so that a test can kill it there
-    (`chassis.failpoints`)."""
+    (`chassis.util.failpoints`)."""
 
     def __init__(self, name: str, folder: Path) -> None:
         self._file = folder / name

@@ -6,8 +6,8 @@ from typing import Any
 
 from pydantic import SecretStr
 
-from chassis.calendars import WEEKDAYS_EVERYWHERE, Calendars
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from contracts.actors import SYSTEM, Actor
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction

@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 from sqlalchemy import event, make_url, text
 
-from chassis.database import Database
-from chassis.transactions import LightConnection, LightCursor
+from chassis.db.database import Database
+from chassis.db.pipelining import LightConnection, LightCursor
 
 _ONCE = ("PREPARE ", "SELECT pg_backend_pid()")
-"""The beginnings of statements that are sent only once on each connection (`chassis.prepared`)."""
+"""The beginnings of statements that are sent only once on each connection (`chassis.db.prepared_statements`)."""
 
 
 class Said(list[str]):

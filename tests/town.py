@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.database import Database
+from chassis.db import scheduled_events
+from chassis.db.database import Database
 from contracts.actors import Actor
 from services.notify import receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
@@ -201,7 +201,9 @@ class Town(Office):
         self.send_digests(datetime.now(UTC) + timedelta(days=8))
 
     def send_digests(self, now: datetime) -> None:
-        schedule.run_due(self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), now)
+        scheduled_events.run_due(
+            self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), now
+        )
         self.look()
 
     def print_letters(self) -> list[dict[str, Any]]:

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from contracts.actors import SYSTEM, Actor
 from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue

@@ -11,8 +11,8 @@ from typing import Any
 import pika
 import psycopg2
 
-from chassis import broker
-from chassis.webhooks import secrets
+from chassis.messaging import broker_topology
+from chassis.webhooks import signing_secrets
 from contracts import topology
 from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER, Envelope
 from contracts.events import CaseAccepted, CaseSubmitted
@@ -28,7 +28,7 @@ class Hooks:
         self._database = psycopg2.connect(environment["ONEHALL_CASES_DATABASE_URL"])
         self._database.autocommit = True
         self.broker = pika.BlockingConnection(pika.URLParameters(environment["AMQP_URI"]))
-        self._seal = secrets.seal_of(environment["ONEHALL_WEBHOOK_KEY"])
+        self._seal = signing_secrets.seal_of(environment["ONEHALL_WEBHOOK_KEY"])
         self._hooks: list[Hook] = []
 
     def add(self, url: str, owner: str = OWNER) -> Hook:
@@ -40,28 +40,28 @@ class Hooks:
             owner,
             name,
         )
-        broker.declare_unbound(self.broker.channel(), queue)
-        secret = secrets.new_secret()
+        broker_topology.declare_unbound(self.broker.channel(), queue)
+        secret = signing_secrets.new_secret()
         self.execute(
             "INSERT INTO webhooks (subscription, url, secret) VALUES (%s, %s, %s)",
             subscription,
             url,
             self._seal.close(secret),
         )
-        hook = Hook(self, subscription, queue, secrets.shown(secret))
+        hook = Hook(self, subscription, queue, signing_secrets.shown(secret))
         self._hooks.append(hook)
         return hook
 
     def rotate(self, hook: Hook) -> str:
         """Change the secret as the API does, and return the new one."""
-        secret = secrets.new_secret()
+        secret = signing_secrets.new_secret()
         self.execute(
             "UPDATE webhooks SET former_secret = secret, former_until = now() + interval '1 day', secret = %s"
             " WHERE subscription = %s",
             self._seal.close(secret),
             hook.subscription,
         )
-        return secrets.shown(secret)
+        return signing_secrets.shown(secret)
 
     def execute(self, statement: str, *values: Any) -> None:
         with self._database.cursor() as cursor:

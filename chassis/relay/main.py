@@ -13,15 +13,17 @@ import psycopg2
 from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pika.exceptions import AMQPError, ConnectionBlockedTimeout
 
-from chassis import http, logs, metrics, outside, settings, starts, statusz
-from chassis.postgres import fault_of
-from chassis.relay.management import Management
+from chassis.config import settings
+from chassis.db import startup_log
+from chassis.db.postgres import fault_of
+from chassis.observability import dependency_health, http_server, logs, metrics, statusz
+from chassis.relay.maintenance import Upkeep
+from chassis.relay.management_api import Management
 from chassis.relay.publisher import Publisher
 from chassis.relay.replay_store import ReplayStore
 from chassis.relay.retention import Retention
 from chassis.relay.settings import RelaySettings
 from chassis.relay.store import OutboxListener, OutboxStore
-from chassis.relay.upkeep import Upkeep
 from contracts import topology
 
 log = logging.getLogger("chassis.relay")
@@ -81,7 +83,7 @@ class Relay:
         store = OutboxStore(self._database_url, self._source)
         try:
             while not store.try_lead():
-                outside.works(outside.DATABASE)
+                dependency_health.works(dependency_health.DATABASE)
                 # only the leader asks the broker, so an alarm of our own term would never end. It is kept between two
                 # terms of ours, because an alarm ends each of them
                 metrics.broker_alarm.clear()
@@ -121,10 +123,12 @@ class Relay:
 
 def _note(error: Exception) -> None:
     if isinstance(error, psycopg2.Error):
-        outside.fails(outside.DATABASE, fault_of(error))
+        dependency_health.fails(dependency_health.DATABASE, fault_of(error))
     else:
         is_blocked = isinstance(error, ConnectionBlockedTimeout)
-        outside.fails(outside.BROKER, outside.BLOCKED if is_blocked else outside.word_of(error))
+        dependency_health.fails(
+            dependency_health.BROKER, dependency_health.BLOCKED if is_blocked else dependency_health.word_of(error)
+        )
 
 
 def main() -> None:
@@ -133,10 +137,10 @@ def main() -> None:
     source = sys.argv[1]
     logs.configure(f"relay-{source}")
     configuration = settings.load(RelaySettings)
-    starts.note_start(RelaySettings, source)
+    startup_log.note_start(RelaySettings, source)
     relay = Relay(source, configuration, settings.database_url(source))
     signal.signal(signal.SIGTERM, lambda *_: relay.stop())
     signal.signal(signal.SIGINT, lambda *_: relay.stop())
-    healthy = http.check(relay.is_alive)
-    http.serve(configuration.http_host, configuration.http_port, {"/healthz": healthy, "/readyz": healthy})
+    healthy = http_server.check(relay.is_alive)
+    http_server.serve(configuration.http_host, configuration.http_port, {"/healthz": healthy, "/readyz": healthy})
     relay.run()

@@ -18,12 +18,13 @@ from typing import Any, TypeVar
 import pika
 from pika.exceptions import AMQPConnectionError
 
-from chassis import failpoints, metrics, outside, statusz
-from chassis.relay.confirms import Confirms
-from chassis.relay.messages import Row
+from chassis.observability import dependency_health, metrics, statusz
+from chassis.relay.batch_publish import Connection
+from chassis.relay.outbox_rows import Row
+from chassis.relay.publisher_confirms import Confirms
 from chassis.relay.replay_channel import ReplayChannel
 from chassis.relay.store import OutboxListener, OutboxStore
-from chassis.relay.wire import Connection
+from chassis.util import failpoints
 from contracts import topology
 
 log = logging.getLogger(__name__)
@@ -244,7 +245,7 @@ class Publisher:
 
     def _on_marked(self, count: int) -> None:
         self._marking = []
-        outside.works(outside.BROKER)
+        dependency_health.works(dependency_health.BROKER)
         self.position += count
         metrics.relay_published.labels(self._source).inc(count)
         self._pump()
@@ -310,10 +311,10 @@ class Publisher:
     def _report(self, backlog: tuple[int, float]) -> None:
         unsent, oldest_seconds = backlog
         statusz.tell("unsent", lambda: unsent)
-        outside.works(outside.DATABASE)
+        dependency_health.works(dependency_health.DATABASE)
         if not unsent:
             # otherwise we do not know: a broker with an alarm accepts no messages, but keeps its connections
-            outside.works(outside.BROKER)
+            dependency_health.works(dependency_health.BROKER)
         metrics.outbox_unsent.labels(self._source).set(unsent)
         metrics.outbox_oldest_seconds.labels(self._source).set(oldest_seconds)
         self._loop.call_later(BACKLOG_SECONDS, self._measure)

@@ -11,17 +11,18 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from chassis import broker, failpoints
-from chassis.relay.former_filters import Change
+from chassis.messaging import broker_topology
+from chassis.relay.filter_history import Change
 from chassis.relay.publisher import Publisher
 from chassis.relay.replay_store import ReplayStore
 from chassis.relay.replayer import TIMEOUT_SECONDS
+from chassis.util import failpoints
 from contracts import topology
 
 
 class Rebinder:
     """Changes the filters of queues while this relay is the leader. It works in the thread and on the channel of
-    `chassis.relay.upkeep`."""
+    `chassis.relay.maintenance`."""
 
     def __init__(self, channel: Any, store: ReplayStore, publisher: Publisher) -> None:
         self._channel = channel
@@ -56,11 +57,11 @@ class Rebinder:
         """Replace the bindings of a queue: `former` has the old patterns, and `queue` the new ones. Do nothing if the
         queue does not exist, and only remove bindings if it is still getting the history. It gets its new bindings
         after that."""
-        if not broker.exists(self._channel.connection, queue.name):
+        if not broker_topology.exists(self._channel.connection, queue.name):
             return
         if not any(replay.queue == queue.name and not replay.is_repeat for replay in self._store.open_replays()):
-            broker.bind(self._channel, _without(queue, former))
-        broker.unbind(self._channel, _without(former, queue))
+            broker_topology.bind(self._channel, _without(queue, former))
+        broker_topology.unbind(self._channel, _without(former, queue))
 
 
 def _without(queue: topology.Queue, other: topology.Queue) -> topology.Queue:

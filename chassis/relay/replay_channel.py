@@ -10,9 +10,9 @@ from typing import Any
 import pika
 from pika.exceptions import AMQPConnectionError
 
-from chassis.relay.confirms import Confirms
-from chassis.relay.messages import Row
-from chassis.relay.wire import Connection
+from chassis.relay.batch_publish import Connection
+from chassis.relay.outbox_rows import Row
+from chassis.relay.publisher_confirms import Confirms
 
 
 class QueueLost(Exception):

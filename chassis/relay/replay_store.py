@@ -10,10 +10,10 @@ from datetime import datetime
 from math import prod
 from typing import Any
 
-from chassis.postgres import connect
-from chassis.relay.former_filters import OF_SUBSCRIPTION, Change, FormerFilters
-from chassis.relay.handled import Mark
-from chassis.relay.messages import Row
+from chassis.db.postgres import connect
+from chassis.relay.consumer_progress import Mark
+from chassis.relay.filter_history import OF_SUBSCRIPTION, Change, FormerFilters
+from chassis.relay.outbox_rows import Row
 from contracts import filters, topology
 from contracts.filters import ANY
 
@@ -144,7 +144,7 @@ class DeadLetter:
 
 @dataclass(frozen=True, slots=True)
 class QueueRequest:
-    """What the owner of a subscription's queue has asked the relay to do (`chassis.queue_requests`).
+    """What the owner of a subscription's queue has asked the relay to do (`chassis.messaging.queue_requests`).
 
     - `events`: the ids of the dead letters that the request is about, or None for all of them.
     - `body`: an event to be sent to the queue.

@@ -16,12 +16,14 @@ import time
 from dataclasses import replace
 from typing import Any
 
-from chassis import broker, failpoints, metrics
-from chassis.relay.dead_positions import DeadPositions
-from chassis.relay.messages import Row
+from chassis.messaging import broker_topology
+from chassis.observability import metrics
+from chassis.relay.dead_letter_positions import DeadPositions
+from chassis.relay.outbox_rows import Row
 from chassis.relay.publisher import Publisher
 from chassis.relay.replay_channel import QueueLost
 from chassis.relay.replay_store import Replay, ReplayStore
+from chassis.util import failpoints
 from contracts import topology
 
 log = logging.getLogger(__name__)
@@ -43,7 +45,7 @@ TIMEOUT_SECONDS = 60.0
 
 class Replayer:
     """Sends events from the history to queues while this relay is the leader. It works in the thread and on the channel
-    of `chassis.relay.upkeep`."""
+    of `chassis.relay.maintenance`."""
 
     def __init__(self, channel: Any, store: ReplayStore, publisher: Publisher) -> None:
         self._channel = channel
@@ -172,7 +174,7 @@ class Replayer:
         try:
             while position < last:
                 position = self._send(replay, queue, last, position)
-            broker.bind(self._channel, queue)
+            broker_topology.bind(self._channel, queue)
             failpoints.reach("replay.bound")
             self._store.finish(replay, last)
         finally:
@@ -190,14 +192,16 @@ class Replayer:
         if self._store.knows(queue.name) and not self._is_there(queue):
             self.restore(queue, self._store.handled(queue), "lost while it went live")
             replay = replace(replay, position=min(replay.position, self._store.handled(queue)))
-        broker.declare_unbound(self._channel, queue)
-        broker.unbind(self._channel, replace(queue, patterns=tuple(self._store.former_filters.patterns(queue))))
+        broker_topology.declare_unbound(self._channel, queue)
+        broker_topology.unbind(
+            self._channel, replace(queue, patterns=tuple(self._store.former_filters.patterns(queue)))
+        )
         self._store.know(queue.name, replay.position)
         self._unbound.add(queue.name)
         return replay
 
     def _is_there(self, queue: topology.Queue) -> bool:
-        return all(broker.exists(self._channel.connection, name) for name in queue.parts)
+        return all(broker_topology.exists(self._channel.connection, name) for name in queue.parts)
 
     def _send(self, replay: Replay, queue: topology.Queue, until: int, after: int | None = None) -> int:
         """Send one batch of a replay's past events to its queue. Save and return the position that the replay has

@@ -12,8 +12,9 @@ from typing import Any
 from psycopg2 import sql
 from psycopg2.errors import LockNotAvailable, QueryCanceled
 
-from chassis import clock, history
-from chassis.postgres import connect
+from chassis.db.postgres import connect
+from chassis.messaging import event_history
+from chassis.util import clock
 
 log = logging.getLogger(__name__)
 
@@ -75,17 +76,17 @@ class Retention:
                 )
 
     def _make_ahead(self, cursor: Any, existing: set[str], today: date) -> None:
-        for month in history.months(today, history.after(today, history.MONTHS_AHEAD)):
-            if history.partition(month) not in existing:
-                cursor.execute(";".join(("BEGIN", *history.make_partition(month), "COMMIT")))
-                log.info("made %s", history.partition(month))
+        for month in event_history.months(today, event_history.after(today, event_history.MONTHS_AHEAD)):
+            if event_history.partition(month) not in existing:
+                cursor.execute(";".join(("BEGIN", *event_history.make_partition(month), "COMMIT")))
+                log.info("made %s", event_history.partition(month))
 
     def _drop_old(self, cursor: Any, partitions: list[Partition], today: date) -> None:
         if self._months is None:
             return
-        kept_from = history.after(today, -self._months)
+        kept_from = event_history.after(today, -self._months)
         for partition in partitions:
-            if history.month_of(partition.name) < kept_from:
+            if event_history.month_of(partition.name) < kept_from:
                 self._drop(cursor, partition)
 
     def _drop(self, cursor: Any, partition: Partition) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from chassis.settings import ManagingSettings
+from chassis.config.settings import ManagingSettings
 
 
 class RelaySettings(ManagingSettings):

@@ -10,10 +10,10 @@ from typing import Any
 
 import psycopg2
 
-from chassis.history import LAST_POSITION
-from chassis.postgres import TCP_LIMITS, connect, require_writable
-from chassis.relay.former_filters import FormerFilters
-from chassis.relay.messages import Row
+from chassis.db.postgres import TCP_LIMITS, connect, require_writable
+from chassis.messaging.event_history import LAST_POSITION
+from chassis.relay.filter_history import FormerFilters
+from chassis.relay.outbox_rows import Row
 from contracts import topology
 
 log = logging.getLogger(__name__)

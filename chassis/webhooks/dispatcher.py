@@ -19,14 +19,15 @@ from typing import TypeVar
 
 import psycopg2.errors
 
-from chassis import clock, failpoints, metrics, outside
-from chassis.polling import scaled
-from chassis.sealing import Seal, SealedOtherwise
-from chassis.webhooks.intake import Intake, Received, acknowledge
-from chassis.webhooks.rules import Result
+from chassis.crypto.encryption import Seal, SealedOtherwise
+from chassis.observability import dependency_health, metrics
+from chassis.util import clock, failpoints
+from chassis.util.async_wait import wait_at_most
+from chassis.util.poll_intervals import scaled
+from chassis.webhooks.queue_consumer import Intake, Received, acknowledge
+from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import MOST_CONNECTIONS, UNREADABLE_SECRET, Request, Sender
 from chassis.webhooks.store import Delivery, Endpoint, WebhookStore
-from chassis.webhooks.waiting import wait_at_most
 
 log = logging.getLogger(__name__)
 
@@ -173,6 +174,6 @@ class Dispatcher:
 
     async def _in_database(self, work: Callable[..., T], *arguments: object) -> T:
         answer = await asyncio.get_running_loop().run_in_executor(self._database, work, *arguments)
-        outside.works(outside.DATABASE)
+        dependency_health.works(dependency_health.DATABASE)
         self.answered = time.monotonic()
         return answer

@@ -10,9 +10,10 @@ from typing import Any
 
 import psycopg2
 
-from chassis import clock, metrics
-from chassis.polling import scaled
-from chassis.postgres import connect, is_read_only
+from chassis.db.postgres import connect, is_read_only
+from chassis.observability import metrics
+from chassis.util import clock
+from chassis.util.poll_intervals import scaled
 from contracts import topology
 
 log = logging.getLogger(__name__)

@@ -10,17 +10,19 @@ import time
 
 import psycopg2
 
-from chassis import http, logs, metrics, outside, settings, starts
-from chassis.postgres import fault_of
-from chassis.webhooks import secrets
-from chassis.webhooks.addresses import Resolver
+from chassis.config import settings
+from chassis.db import startup_log
+from chassis.db.postgres import fault_of
+from chassis.observability import dependency_health, http_server, logs, metrics
+from chassis.util.async_wait import wait_at_most
+from chassis.webhooks import signing_secrets
 from chassis.webhooks.dispatcher import Dispatcher
 from chassis.webhooks.housekeeping import Housekeeping
-from chassis.webhooks.rules import DELIVERED
+from chassis.webhooks.retry_policy import DELIVERED
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.settings import WebhookSettings
+from chassis.webhooks.ssrf_guard import Resolver
 from chassis.webhooks.store import WebhookStore
-from chassis.webhooks.waiting import wait_at_most
 from contracts import topology
 
 log = logging.getLogger("chassis.webhooks")
@@ -38,7 +40,7 @@ class Leader:
         self._database_url = database_url
         self._settings = configuration
         other = configuration.other_webhook_key
-        self._seal = secrets.seal_of(
+        self._seal = signing_secrets.seal_of(
             configuration.webhook_key.get_secret_value(), other.get_secret_value() if other else None
         )
         self._resolver = Resolver()
@@ -56,7 +58,7 @@ class Leader:
                 await self._serve_term()
                 wait = _LEAD_SECONDS
             except (psycopg2.Error, OSError) as error:
-                outside.fails(outside.DATABASE, fault_of(error))
+                dependency_health.fails(dependency_health.DATABASE, fault_of(error))
                 log.warning(
                     "webhooks get no events now, because the database cannot be used (%r); trying again in %s s",
                     error,
@@ -84,7 +86,7 @@ class Leader:
                 if await asyncio.to_thread(store.try_lead):
                     await self._dispatch(store)
                     return
-                outside.works(outside.DATABASE)
+                dependency_health.works(dependency_health.DATABASE)
                 self._turned = time.monotonic()
                 await wait_at_most(self._stopped, _LEAD_SECONDS)
         finally:
@@ -116,8 +118,8 @@ async def run(source: str, database_url: str, configuration: WebhookSettings) ->
     loop = asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, leader.stop)
-    healthy = http.check(leader.is_alive)
-    http.serve(configuration.http_host, configuration.http_port, {"/healthz": healthy, "/readyz": healthy})
+    healthy = http_server.check(leader.is_alive)
+    http_server.serve(configuration.http_host, configuration.http_port, {"/healthz": healthy, "/readyz": healthy})
     await leader.run()
 
 
@@ -127,5 +129,5 @@ def main() -> None:
     source = sys.argv[1]
     logs.configure(f"webhooks-{source}")
     configuration = settings.load(WebhookSettings)
-    starts.note_start(WebhookSettings, source)
+    startup_log.note_start(WebhookSettings, source)
     asyncio.run(run(source, settings.database_url(source), configuration))

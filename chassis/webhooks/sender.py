@@ -18,10 +18,10 @@ import httpcore2
 from httpcore2 import AnyIOBackend, AsyncConnectionPool, AsyncNetworkBackend, AsyncNetworkStream
 from standardwebhooks import Webhook
 
-from chassis import clock
-from chassis.webhooks import addresses
-from chassis.webhooks.addresses import AddressRefused, Endpoint, HostNotFound, Networks, Resolve, ResolverBusy
-from chassis.webhooks.rules import RESOLVER_BUSY, Result
+from chassis.util import clock
+from chassis.webhooks import ssrf_guard
+from chassis.webhooks.retry_policy import RESOLVER_BUSY, Result
+from chassis.webhooks.ssrf_guard import AddressRefused, Endpoint, HostNotFound, Networks, Resolve, ResolverBusy
 from contracts.certificates import certificates_in
 from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER
 
@@ -79,7 +79,7 @@ class Request:
 
     def endpoint(self) -> Endpoint:
         # only a local run lets anybody subscribe with such an address, and in production no request may go there
-        return addresses.parse(self.url, plain_at_loopback=True)
+        return ssrf_guard.parse(self.url, plain_at_loopback=True)
 
     def headers(self, at: datetime) -> list[tuple[str, str]]:
         """Return the headers of the request, as Standard Webhooks defines them, with its signatures."""
@@ -112,7 +112,7 @@ class CheckedBackend(AsyncNetworkBackend):
         local_address: str | None = None,
         socket_options: Iterable[httpcore2.SOCKET_OPTION] | None = None,
     ) -> AsyncNetworkStream:
-        found = await addresses.find(host, port, self._resolve, self._networks)
+        found = await ssrf_guard.find(host, port, self._resolve, self._networks)
         failure: Exception = HostNotFound(host)
         for address in found[:_MOST_ADDRESSES]:
             try:
@@ -138,7 +138,7 @@ class Sender:
     async def send(self, message: Message) -> Result:
         """Make one attempt to send a message, and return its result. Never raise an error because of what the receiver
         does."""
-        addresses.asking_for.set(message.owner)
+        ssrf_guard.asking_for.set(message.owner)
         at, started = clock.now(), time.perf_counter()
         status_code, error, retry_after = None, None, None
         try:
@@ -198,7 +198,7 @@ UNEXPECTED = "unexpected"
 UNREADABLE_SECRET = "unreadable-secret"  # noqa: S105 a word for an error
 
 _WORDS: tuple[tuple[type[Exception], str], ...] = (
-    (addresses.UrlRefused, "url-refused"),
+    (ssrf_guard.UrlRefused, "url-refused"),
     (AddressRefused, "address-refused"),
     (HostNotFound, "host-not-found"),
     (ResolverBusy, RESOLVER_BUSY),

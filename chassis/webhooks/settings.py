@@ -8,8 +8,8 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field, FilePath, field_validator
 
-from chassis.settings import ProcessSettings, SealingKey, Settings
-from chassis.webhooks.addresses import Networks, parse_networks
+from chassis.config.settings import ProcessSettings, SealingKey, Settings
+from chassis.webhooks.ssrf_guard import Networks, parse_networks
 from contracts.certificates import certificates_in
 
 

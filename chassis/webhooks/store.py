@@ -14,9 +14,9 @@ from typing import Any
 
 from psycopg2.extras import execute_values
 
-from chassis.postgres import connect
-from chassis.webhooks import rules
-from chassis.webhooks.rules import Breaker, Result
+from chassis.db.postgres import connect
+from chassis.webhooks import retry_policy
+from chassis.webhooks.retry_policy import Breaker, Result
 from contracts import topology
 
 # one leader for each database. The number only has to differ from the other advisory locks there
@@ -218,26 +218,26 @@ def _finish(
         for delivery, result in finished
     ]
     execute_values(cursor, _RECORD, attempts)
-    outcomes = [rules.outcome(result, delivery.attempts + 1) for delivery, result in finished]
+    outcomes = [retry_policy.outcome(result, delivery.attempts + 1) for delivery, result in finished]
     rows = [_row(delivery, outcome, now) for (delivery, _), outcome in zip(finished, outcomes, strict=True)]
     execute_values(cursor, _FINISH, rows, template=_FINISH_ROW)
     _move_breakers(cursor, finished, endpoints, now)
     over = {
         (delivery.subscription, delivery.subject)
         for (delivery, _), outcome in zip(finished, outcomes, strict=True)
-        if outcome in (rules.DELIVERED, rules.FAILED)
+        if outcome in (retry_policy.DELIVERED, retry_policy.FAILED)
     }
     return over, outcomes
 
 
 def _row(delivery: Delivery, outcome: str, now: datetime) -> tuple[Any, ...]:
     attempts = delivery.attempts + 1
-    if outcome in (rules.DELIVERED, rules.FAILED):
+    if outcome in (retry_policy.DELIVERED, retry_policy.FAILED):
         return (delivery.id, outcome, attempts, None, now)
-    if outcome == rules.GONE:
+    if outcome == retry_policy.GONE:
         # if the owner enables the endpoint again, this delivery is sent first
         return (delivery.id, "pending", attempts, now, None)
-    return (delivery.id, "pending", attempts, now + rules.delay(attempts, random.random()), None)  # noqa: S311 jitter
+    return (delivery.id, "pending", attempts, now + retry_policy.delay(attempts, random.random()), None)  # noqa: S311 jitter
 
 
 def _move_breakers(

@@ -15,7 +15,7 @@ from pathlib import Path
 
 import click
 
-from chassis.state_folder import CHECKOUT
+from chassis.util.state_folder import CHECKOUT
 from cli.offline import composed, debian, sums, wheels
 from cli.offline.making import MACHINES, Making, NotFetched
 

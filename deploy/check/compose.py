@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from chassis.yaml_files import read_shipped
+from chassis.util.yaml_files import read_shipped
 
 _READ = re.compile(r"\$\{(\w+)")
 _ASSIGNED = re.compile(r"^(?:# )?(\w+)=(.*)$", re.MULTILINE)

@@ -10,7 +10,7 @@ from typing import Any
 
 import kubernetes_validate  # type: ignore[import-untyped]
 
-from chassis.yaml_files import read_shipped
+from chassis.util.yaml_files import read_shipped
 from deploy.check.kustomize import Document, KustomizationBroken, containers, files_named_by, pod_template, render
 
 VERSION = "1.32"

@@ -13,7 +13,7 @@ from typing import Any
 
 import yaml
 
-from chassis.yaml_files import QuickLoader, read_shipped
+from chassis.util.yaml_files import QuickLoader, read_shipped
 
 Document = dict[str, Any]
 

@@ -13,7 +13,7 @@ from typing import Any
 
 from jsonschema import Draft202012Validator
 
-from chassis.yaml_files import read_shipped
+from chassis.util.yaml_files import read_shipped
 from deploy.check.markdown import anchors
 
 _METRIC = re.compile(r"\b(onehall_\w+)(?:\{([^}]*)\})?")

@@ -18,7 +18,7 @@ from pydantic import SecretStr, TypeAdapter
 from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings
 
-from chassis.settings import ProcessSettings, Settings
+from chassis.config.settings import ProcessSettings, Settings
 from chassis.webhooks.settings import WebhookSettings
 from cli.platform import OperatorSettings
 from contracts.topology import SERVICES, Process, processes

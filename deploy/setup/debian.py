@@ -10,7 +10,7 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
-from chassis import libheif
+from chassis.util import libheif
 from contracts.topology import SERVICES
 from deploy.setup.environment import FOLDER
 from deploy.setup.steps import Steps

@@ -8,7 +8,7 @@ from fastapi import Query
 from pydantic import WithJsonSchema
 from starlette.responses import JSONResponse, Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import CaseNotClosed, NotFound
 from gateway.api.callers import CasesActor, Services
 from gateway.api.encounter_schemas import ClosingRating, EncounterRatingGiving

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from starlette.responses import Response
 
-from chassis.polling import scaled
+from chassis.util.poll_intervals import scaled
 from contracts.actors import Actor
 from contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 from gateway.certificates import pdf, photos

@@ -25,7 +25,7 @@ from functools import cache
 from pathlib import Path
 from typing import IO, Any, Final, cast
 
-from chassis import libheif
+from chassis.util import libheif
 from contracts.files import FAULTS
 from gateway.files import sandbox
 from gateway.files.refusal import FileRefused, NoHeicDecoder

@@ -14,7 +14,7 @@ from typing import Any, Final
 
 from PIL import Image
 
-from chassis import libheif
+from chassis.util import libheif
 from gateway.files.refusal import FileRefused, NoHeicDecoder
 
 _COLOURSPACE_RGB: Final = 1

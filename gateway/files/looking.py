@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 
-from chassis import outside
+from chassis.observability import dependency_health
 from gateway.files.scanner import Clamd, Nobody
 from gateway.files.store import STORE_AWAY, FileStore, in_thread
 
@@ -14,11 +14,11 @@ EVERY_SECONDS = 60.0
 
 async def keep_looking(store: FileStore, scanner: Clamd | Nobody) -> None:
     """Check the file store and the scanner again and again, until cancelled."""
-    outside.expect(outside.FILES, outside.SCANNER)
+    dependency_health.expect(dependency_health.FILES, dependency_health.SCANNER)
     while True:
-        if outside.seconds_unused(outside.SCANNER) >= EVERY_SECONDS:
+        if dependency_health.seconds_unused(dependency_health.SCANNER) >= EVERY_SECONDS:
             await scanner.look()
-        if outside.seconds_unused(outside.FILES) >= EVERY_SECONDS:
-            with suppress(*STORE_AWAY), outside.using(outside.FILES, STORE_AWAY):
+        if dependency_health.seconds_unused(dependency_health.FILES) >= EVERY_SECONDS:
+            with suppress(*STORE_AWAY), dependency_health.using(dependency_health.FILES, STORE_AWAY):
                 await in_thread(store.look)
         await asyncio.sleep(EVERY_SECONDS)

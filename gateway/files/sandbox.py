@@ -19,7 +19,7 @@ from typing import Final
 
 from landlock import FSAccess, Ruleset
 
-from chassis.libheif import DPKG_STATUS
+from chassis.util.libheif import DPKG_STATUS
 
 SECCOMP: Final = "seccomp"
 LANDLOCK: Final = "Landlock"

@@ -7,7 +7,7 @@ from datetime import tzinfo
 from typing import Final
 from urllib.parse import quote
 
-from chassis import clock
+from chassis.util import clock
 
 _FORBIDDEN: Final = re.compile(r'[\\/:*?"<>|\x00-\x1f\x7f\s]+')
 """Matches what Windows allows in no name, and blanks."""

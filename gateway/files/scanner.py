@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator
 from contextlib import suppress
 from typing import Protocol
 
-from chassis import outside
+from chassis.observability import dependency_health
 from gateway.files.refusal import FileRefused
 
 CONNECT_SECONDS = 5
@@ -44,7 +44,7 @@ class Nobody:
         raise ScannerAway("no scanner is set up")
 
     async def look(self) -> None:
-        outside.fails(outside.SCANNER, "not-set-up")
+        dependency_health.fails(dependency_health.SCANNER, "not-set-up")
 
 
 class Clamd:
@@ -57,7 +57,10 @@ class Clamd:
 
     async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
         try:
-            with outside.using(outside.SCANNER, _AWAY), outside.timed(outside.SCANNER, _AWAY):
+            with (
+                dependency_health.using(dependency_health.SCANNER, _AWAY),
+                dependency_health.timed(dependency_health.SCANNER, _AWAY),
+            ):
                 async with asyncio.timeout(SCAN_SECONDS):
                     answer = await self._ask(chunks)
         except _AWAY as error:
@@ -66,7 +69,7 @@ class Clamd:
 
     async def look(self) -> None:
         """Test whether the scanner answers (PING in clamd(8)), and note the result for the platform's status."""
-        with suppress(*_AWAY), outside.using(outside.SCANNER, _AWAY):
+        with suppress(*_AWAY), dependency_health.using(dependency_health.SCANNER, _AWAY):
             async with asyncio.timeout(CONNECT_SECONDS):
                 reader, writer = await self._connect()
                 try:

@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import Field, SecretStr, field_validator
 
-from chassis.settings import ProcessSettings
+from chassis.config.settings import ProcessSettings
 
 
 class FileSettings(ProcessSettings):

@@ -26,7 +26,7 @@ from botocore.exceptions import BotoCoreError
 from fsspec.implementations.local import LocalFileSystem
 from fsspec.spec import AbstractBufferedFile
 
-from chassis import outside
+from chassis.observability import dependency_health
 from contracts.errors import ServiceUnavailable
 from contracts.files import MAX_BYTES
 from gateway.files.refusal import FileMissing
@@ -57,7 +57,7 @@ class ObjectMissing(FileNotFoundError):
 async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
     """Run a function in a thread and return its result, so that a slow disk or S3 does not delay other requests. Files
     have a thread pool of their own, with a limited number of threads."""
-    with outside.timed(outside.FILES, STORE_AWAY):
+    with dependency_health.timed(dependency_health.FILES, STORE_AWAY):
         return await asyncio.get_running_loop().run_in_executor(_POOL, function, *arguments)
 
 
@@ -67,7 +67,7 @@ def store_answers() -> Iterator[None]:
     lost an object, waiting does not help, and `FileMissing` is raised."""
     missing = None
     try:
-        with outside.using(outside.FILES, STORE_AWAY):
+        with dependency_health.using(dependency_health.FILES, STORE_AWAY):
             try:
                 yield
             except ObjectMissing as error:

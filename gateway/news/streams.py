@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Final
 
-from chassis.polling import scaled
+from chassis.util.poll_intervals import scaled
 from contracts.errors import ServiceError
 from gateway.news.listeners import Listener
 

@@ -1,4 +1,4 @@
-from chassis.loading import loading
+from chassis.util.startup_tuning import loading
 
 if __name__ == "__main__":
     with loading():

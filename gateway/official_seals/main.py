@@ -6,8 +6,8 @@ import asyncio
 import signal
 from contextlib import suppress
 
-from chassis import http, logs, outside
-from chassis.settings import load
+from chassis.config.settings import load
+from chassis.observability import dependency_health, http_server, logs
 from gateway.files.store import FileStore
 from gateway.official_seals import http_service
 from gateway.official_seals.sealer import Sealer
@@ -24,12 +24,12 @@ async def run(settings: SealerSettings) -> None:
     connect = connector(settings.seal_adapter_file) if settings.seal_adapter_file else http_service.connect
     service = connect(settings.seal_url.rstrip("/"), settings.seal_secret.get_secret_value())
     sealer = Sealer(rpc, FileStore(settings.files_url, settings.files_options), service, settings.base_url)
-    outside.expect(outside.SEALS, outside.FILES)
+    dependency_health.expect(dependency_health.SEALS, dependency_health.FILES)
     working = asyncio.create_task(sealer.keep_working())
     for number in (signal.SIGTERM, signal.SIGINT):
         asyncio.get_running_loop().add_signal_handler(number, working.cancel)
-    alive = http.check(lambda: not working.done())
-    http.serve(settings.http_host, settings.http_port, {"/healthz": alive, "/readyz": alive})
+    alive = http_server.check(lambda: not working.done())
+    http_server.serve(settings.http_host, settings.http_port, {"/healthz": alive, "/readyz": alive})
     with suppress(asyncio.CancelledError):
         await working
     await service.close()

@@ -12,8 +12,9 @@ import logging
 import time
 from typing import Any, Final
 
-from chassis import failpoints, outside
-from chassis.polling import scaled
+from chassis.observability import dependency_health
+from chassis.util import failpoints
+from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, ServiceError
 from gateway.certificates.giving import SEALED_LANGUAGE, draw_up
@@ -103,7 +104,7 @@ class Sealer:
     async def _seal(self, task: dict[str, Any]) -> None:
         pdf = await self._asked(task)
         document = documents.of(task, pdf)
-        with outside.timed(outside.SEALS, NoAnswer):
+        with dependency_health.timed(dependency_health.SEALS, NoAnswer):
             sealed = await self._ask(self._service.seal(document))
         if sealed.file is None:
             await self._put_off(task, None, sealed.identifier)
@@ -112,7 +113,7 @@ class Sealer:
         await self._keep(task["id"], sealed, sealed.file)
 
     async def _withdraw(self, task: dict[str, Any]) -> None:
-        with outside.timed(outside.SEALS, NoAnswer):
+        with dependency_health.timed(dependency_health.SEALS, NoAnswer):
             await self._ask(self._service.withdraw(task["identifier"] or task["id"], task["withdrawn_for"]))
         await in_thread(self._store.remove, task["id"])
         await self._rpc.by(SYSTEM).call(cases.save_withdrawn_seal, task["id"])
@@ -122,15 +123,15 @@ class Sealer:
             async with asyncio.timeout(ANSWER_SECONDS):
                 answer = await question
         except TimeoutError as error:
-            outside.fails(outside.SEALS, "timeout")
+            dependency_health.fails(dependency_health.SEALS, "timeout")
             raise NoAnswer("timeout") from error
         except NoAnswer as error:
-            outside.fails(outside.SEALS, str(error))
+            dependency_health.fails(dependency_health.SEALS, str(error))
             raise
         except Refused:
-            outside.works(outside.SEALS)
+            dependency_health.works(dependency_health.SEALS)
             raise
-        outside.works(outside.SEALS)
+        dependency_health.works(dependency_health.SEALS)
         return answer
 
     async def _asked(self, task: dict[str, Any]) -> bytes:
@@ -156,7 +157,7 @@ class Sealer:
             await in_thread(self._store.remove, seal_id)
             # this process was held up, and the service may have made the seal after its last withdrawal. `cases`
             # repeats that, too, but not for a seal that release 0.4 has withdrawn
-            with outside.timed(outside.SEALS, NoAnswer):
+            with dependency_health.timed(dependency_health.SEALS, NoAnswer):
                 await self._ask(self._service.withdraw(sealed.identifier or seal_id, "changed"))
         else:
             await in_thread(self._store.keep_only, seal_id, part_with(kept))

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from pydantic import Field, SecretStr, field_validator
 
-from chassis.seal_settings import SealSettings
+from chassis.domain.official_seal_settings import SealSettings
 from gateway.files.settings import FileSettings
 
 

@@ -10,7 +10,7 @@ import secrets
 
 from starlette.responses import Response
 
-from chassis import context
+from chassis.util import request_context
 from gateway.pages.page import Page
 from gateway.rpc.calls import Method, P, Result
 
@@ -24,7 +24,7 @@ async def ask_for_code(
     """Call a method of `identity` that sends a one-time code to somebody who is not signed in yet. Return its result,
     and the id of this browser, which `keep_browser` needs."""
     browser = (page.cookies.read(page.request, _ASKING) or "")[:_MAX_ID] or secrets.token_urlsafe(16)
-    context.browser.set(browser)
+    request_context.browser.set(browser)
     return await page.rpc.call(method, *args, **kwargs), browser
 
 

@@ -11,7 +11,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
 from gateway.certificates.wording import granted_in_words
 from gateway.pages.filing.check import RENEWAL

@@ -17,7 +17,7 @@ from starlette.datastructures import FormData, Headers, MutableHeaders
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from chassis import clock
+from chassis.util import clock
 from gateway.languages import Catalogue
 from gateway.pages.templates import kept
 from gateway.pages.unsent import POST_FORM, SEEN_AT

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from chassis import clock
+from chassis.util import clock
 from gateway.languages import Catalogue
 from gateway.pages.next_step import is_replaced
 

@@ -9,7 +9,7 @@ from uuid import UUID
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import InvalidInput, NotFound
 from gateway import letters
 from gateway.certificates import giving

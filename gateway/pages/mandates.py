@@ -10,7 +10,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import InvalidInput, NotFound
 from gateway.catalogue import ItemSearch
 from gateway.pages.days import last_day

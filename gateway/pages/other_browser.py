@@ -15,7 +15,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.responses import RedirectResponse, Response
 from starlette.types import Message, Receive, Scope, Send
 
-from chassis import clock
+from chassis.util import clock
 from gateway.browsers import can_save
 from gateway.heads import is_head
 from gateway.pages.page import Page, ThisPage, text_in

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from chassis import clock
+from chassis.util import clock
 from contracts.encounters import tells_opinion
 from gateway.pages import case_steps, news, standing
 from gateway.pages.appointed import event_of

@@ -12,7 +12,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis import typed_codes
+from chassis.util import readable_codes
 from contracts.errors import NotFound, TooManyAttempts
 from contracts.typed import LONGEST_COPY
 from gateway.pages import rate, standing
@@ -84,8 +84,8 @@ async def answer(page: Page, template: str = "progress.html", form: str = FORM) 
 def _is_older(code: str) -> bool:
     """Return whether a text is a progress code of a former release. Such a code only works together with the case
     number."""
-    read = typed_codes.read(code)
-    return len(read) == typed_codes.LENGTH and set(read) <= set(typed_codes.ALPHABET)
+    read = readable_codes.read(code)
+    return len(read) == readable_codes.LENGTH and set(read) <= set(readable_codes.ALPHABET)
 
 
 def _form(page: Page, template: str, status: int, **shown: Any) -> Response:

@@ -15,7 +15,7 @@ from jinja2.runtime import Context
 from jinja2.visitor import NodeTransformer
 from markupsafe import Markup, escape
 
-from chassis.links import linked
+from chassis.util.linkify import linked
 from contracts.telephones import telephone
 from gateway.fees import fee_in_words
 from gateway.languages import CATALOGUES, Catalogue

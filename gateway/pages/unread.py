@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 
 from starlette.responses import Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import ServiceError
 from gateway.places import APP_PLACE, WEB_PLACE
 from gateway.services import notify

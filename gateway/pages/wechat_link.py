@@ -6,7 +6,7 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import NotFound
 from gateway.pages.page import Page, ThisPage
 from gateway.pages.questions import Question, ask_first

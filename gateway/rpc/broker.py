@@ -25,7 +25,7 @@ from aio_pika.abc import AbstractChannel, AbstractConnection
 from aiormq import Channel, spec
 from aiormq.abc import DeliveredMessage
 
-from chassis import outside
+from chassis.observability import dependency_health
 from contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
 from contracts.errors import ServiceUnavailable
 from contracts.topology import SERVICES
@@ -98,10 +98,10 @@ class Broker:
                     channel, self._trials = await self._connect()
                 await self._wait_for_acceptance(self._trials)
                 self._channel = channel
-                outside.works(outside.BROKER)
+                dependency_health.works(dependency_health.BROKER)
                 pause = FIRST_PAUSE
                 await self._watch(self._trials)
-                outside.fails(outside.BROKER, "connection-lost")
+                dependency_health.fails(dependency_health.BROKER, "connection-lost")
                 log.warning("the connection to the broker is lost, so services are called over HTTP")
             except _FAILURES as error:
                 # a warning for the first failed attempt only, since the next ones say the same
@@ -109,7 +109,7 @@ class Broker:
                 log.log(
                     level, "the broker cannot be reached (%s), so services are called over HTTP", type(error).__name__
                 )
-                outside.fails(outside.BROKER, outside.word_of(error))
+                dependency_health.fails(dependency_health.BROKER, dependency_health.word_of(error))
                 self._give_up()
             await self._close()
             await asyncio.sleep(pause)
@@ -122,7 +122,7 @@ class Broker:
         except Blocked:
             log.warning("the broker accepts no messages (memory or disk alarm), so services are called over HTTP")
             while await trials.is_blocked():
-                outside.fails(outside.BROKER, outside.BLOCKED)
+                dependency_health.fails(dependency_health.BROKER, dependency_health.BLOCKED)
                 if await self._is_lost_within(LOOK_SECONDS):
                     raise ConnectionError from None
             await trials.require_acceptance()

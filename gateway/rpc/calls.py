@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
-from chassis import clock, context
+from chassis.util import clock, request_context
 from contracts.actors import Actor
 from contracts.calls import is_repeatable
 from contracts.errors import ERROR_OF_PATH
@@ -54,10 +54,10 @@ class Call:
         be written as JSON."""
         return {
             "actor": fields_of(self.actor) if self.actor else None,
-            "correlation_id": context.correlation_id.get(),
-            "traceparent": context.traceparent.get(),
-            "address": context.address.get(),
-            "browser": context.browser.get(),
+            "correlation_id": request_context.correlation_id.get(),
+            "traceparent": request_context.traceparent.get(),
+            "address": request_context.address.get(),
+            "browser": request_context.browser.get(),
         }
 
     def to_json(self) -> bytes:

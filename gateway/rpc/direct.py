@@ -8,7 +8,7 @@ from typing import Any
 
 import httpx2
 
-from chassis.trust import authorities_for
+from chassis.net.ca_bundle import authorities_for
 from contracts.errors import ServiceUnavailable
 from gateway.rpc.calls import Call
 

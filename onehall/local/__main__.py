@@ -17,7 +17,7 @@ from typing import Any, NoReturn
 
 import click
 
-from chassis.state_folder import state_folder
+from chassis.util.state_folder import state_folder
 from cli.language import say
 from contracts.topology import process_of
 from onehall.local.backup import SECRETS, back_up, put_back

@@ -22,7 +22,7 @@ def answer(port: int, path: str) -> int | None:
 
 def misses_broker(port: int) -> bool:
     """Return whether the process at this port has lost the message broker, or has not reached it yet. The process
-    reports this itself (`chassis.statusz`)."""
+    reports this itself (`chassis.observability.statusz`)."""
     status, body = _ask(port, "/statusz")
     broker = json.loads(body)["parts"].get("broker") if status == HTTPStatus.OK else None
     return bool(broker and broker["fault"])

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from functools import cache
 
-from chassis import polling
+from chassis.config.settings import ProcessSettings, variables_of
 from chassis.relay.settings import RelaySettings
-from chassis.settings import ProcessSettings, variables_of
+from chassis.util import poll_intervals
 from chassis.webhooks.settings import WebhookSettings
 from contracts.topology import Process, processes
 from gateway.official_seals.settings import SealerSettings
@@ -48,7 +48,7 @@ def needs(process: Process) -> frozenset[str]:
         names.add("AUTHLIB_INSECURE_TRANSPORT")
     # relays keep their intervals: if all of them polled the management plugin faster, it would keep the broker busy
     if process.module != "chassis.relay":
-        names.add(polling.VARIABLE)
+        names.add(poll_intervals.VARIABLE)
     database = process.database
     return frozenset(names | {f"ONEHALL_{database.upper()}_DATABASE_URL"} if database else names)
 

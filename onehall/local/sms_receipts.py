@@ -9,7 +9,7 @@ from datetime import datetime, timedelta, timezone
 
 import httpx2
 
-from chassis.trust import authorities_for
+from chassis.net.ca_bundle import authorities_for
 
 _SECONDS = 1.0
 """How many seconds after sending a message the local provider reports that it has arrived."""

@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from chassis.yaml_files import read_shipped
+from chassis.util.yaml_files import read_shipped
 from contracts.topology import processes
 from onehall.local.state import ROOT, State
 

@@ -8,12 +8,13 @@ from dataclasses import replace
 from functools import cache
 from typing import Any
 
-from chassis import clock, elsewhere
-from chassis.calendars import published
-from chassis.database import Session
-from chassis.placed_actors import PlacedActorProvider
-from chassis.service import Service
-from chassis.use_cases import RpcWith
+from chassis.db.database import Session
+from chassis.domain import service_referrals
+from chassis.domain.actor_region import PlacedActorProvider
+from chassis.domain.calendars import published
+from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.service import Service
+from chassis.util import clock
 from contracts.actors import SYSTEM, Actor
 from contracts.identity_documents import ID_NUMBER
 from services.cases.catalogue.live import LiveCatalogue
@@ -44,9 +45,9 @@ class CasesBase(Service):
         return read_places(self.settings.places_file)
 
     @property
-    def _elsewhere(self) -> tuple[elsewhere.Matter, ...]:
+    def _elsewhere(self) -> tuple[service_referrals.Matter, ...]:
         """Matters that people search for here although other offices handle them."""
-        return elsewhere.read(self.settings.places_file)
+        return service_referrals.read(self.settings.places_file)
 
     def _open_item(self, code: str, version: int | None) -> ServiceItem | None:
         """Return an item in the former version that somebody has filled in, if its form can still be filed."""

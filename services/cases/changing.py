@@ -7,9 +7,9 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import schedule
-from chassis.database import Session
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import NotFound
 from contracts.events import CaseEvent
@@ -55,14 +55,14 @@ def lock_or_put_off(tx: Transaction, number: str, name: str, due: Due, *, with_j
     """Lock a case for a handler of a scheduled event.
 
     If somebody else holds the lock, return None, and schedule the event again a second later. Waiting for the lock
-    could be a deadlock: the handler has locked the row of its event (`chassis.schedule`) already, and other
+    could be a deadlock: the handler has locked the row of its event (`chassis.db.scheduled_events`) already, and other
     transactions lock the case first and then that row. `with_joint` also locks the joint case, for a handler that
     changes other parts.
     """
     is_free = not with_joint or joint_cases.lock_of_at_once(tx.session, number)
     case = store.lock_case_at_once(tx.session, number) if is_free else None
     if case is None:
-        schedule.at(tx.session, tx.now + _AGAIN, name, due.key, due.data)
+        scheduled_events.at(tx.session, tx.now + _AGAIN, name, due.key, due.data)
     return case
 
 

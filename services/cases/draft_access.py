@@ -13,8 +13,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
 from contracts.errors import NotFound
 from services.cases.work import people

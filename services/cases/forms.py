@@ -12,7 +12,7 @@ from jsonschema import Draft202012Validator, FormatChecker
 from jsonschema.exceptions import ValidationError
 from jsonschema.validators import extend
 
-from chassis import clock
+from chassis.util import clock
 from contracts import typed, typed_forms
 from contracts.credit_codes import credit_code
 from contracts.errors import Fault, InvalidInput

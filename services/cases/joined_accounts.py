@@ -12,9 +12,11 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis import clock, outbox, schedule
-from chassis.database import Session
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.messaging import outbox
+from chassis.util import clock
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
@@ -83,9 +85,9 @@ def join_accounts(session: Session, envelope: Envelope) -> str:
     cases = _join(session, joined.former, joined.account)
     _tell(session, joined.former, joined.account, cases)
     # the event may be delivered twice
-    if schedule.time_of(session, AGAIN, joined.former) is None:
+    if scheduled_events.time_of(session, AGAIN, joined.former) is None:
         data = {"account": joined.account, "cases": cases}
-        schedule.at(session, clock.now() + ON_ITS_WAY, AGAIN, joined.former, data)
+        scheduled_events.at(session, clock.now() + ON_ITS_WAY, AGAIN, joined.former, data)
     return joined.account
 
 

@@ -1,9 +1,9 @@
-"""Reports to the access log who reads cases and drafts (`chassis.looks`)."""
+"""Reports to the access log who reads cases and drafts (`chassis.domain.audit_log`)."""
 
 from __future__ import annotations
 
-from chassis.looks import Look, Viewer, client_of, delegate_of, tell
-from chassis.looks import viewer_of as viewer_of_account
+from chassis.domain.audit_log import Look, Viewer, client_of, delegate_of, tell
+from chassis.domain.audit_log import viewer_of as viewer_of_account
 from contracts import access
 from contracts.actors import OWN_CLIENTS, Actor
 from contracts.errors import Fault, InvalidInput

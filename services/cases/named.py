@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.prepared import Prepared
+from chassis.db.prepared_statements import Prepared
 from services.cases.case_number import is_case_number
 from services.cases.transaction import Transaction
 from services.cases.work.case import Case

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from sqlalchemy import select
 
-from chassis.paging import decode, page, require_limit
+from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.cases import store

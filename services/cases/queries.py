@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, TypedDict
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import access
 from contracts.actors import Actor
 from contracts.doubts import find_doubts

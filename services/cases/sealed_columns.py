@@ -7,8 +7,8 @@ from typing import Any, Final
 from sqlalchemy import LargeBinary, Text, column, table
 from sqlalchemy.dialects.postgresql import UUID
 
-from chassis.resealing import SealedColumn
-from chassis.webhooks.secrets import PURPOSE
+from chassis.db.key_rotation import SealedColumn
+from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import seals
 from services.cases.evidence.checking import evidence_checks
 from services.cases.sources.tables import registry_questions

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from chassis.sealing import Seal, derive
+from chassis.crypto.encryption import Seal, derive
 
 DRAFTS: Final = "onehall.cases.drafts"
 FILES: Final = "onehall.cases.files"

@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from chassis import calendar_revisions, clock, recently, staff_posts
-from chassis.bus import on_event
-from chassis.calendars import published
-from chassis.database import Session
-from chassis.rpc import rpc
-from chassis.schedule import Due
-from chassis.timer import on_due, timer
+from chassis.db import deduplication
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain import deadline_recalculation, staff_posts
+from chassis.domain.calendars import published
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due, timer
+from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
@@ -409,12 +411,12 @@ class CasesService(
     save_own_name = rpc_in_transaction(staff.save_own_name)
     add_reference = rpc_in_transaction(add_reference)
 
-    @timer(interval=calendar_revisions.EVERY_SECONDS)
+    @timer(interval=deadline_recalculation.EVERY_SECONDS)
     def count_limits_anew(self) -> None:
         """Count the limits of open cases again after the calendar has changed."""
         calendars = published(self.settings.calendar_file)
-        if calendar_revisions.is_in_force(self.database, calendars):
-            calendar_revisions.count_anew(self.database, calendars, LIMITS, self._count_anew)
+        if deadline_recalculation.is_in_force(self.database, calendars):
+            deadline_recalculation.count_anew(self.database, calendars, LIMITS, self._count_anew)
 
     def _count_anew(self, session: Session, name: str, due: Due) -> None:
         tx = self.within(session)
@@ -445,7 +447,7 @@ class CasesService(
     @timer(interval=600)
     def prune_looks(self) -> None:
         with self.transaction() as tx:
-            recently.prune(tx.session, tx.now)
+            deduplication.prune(tx.session, tx.now)
             next_case.prune(tx.session, tx.now)
 
     @on_event("staff.appointed", "staff.left", at_once=True)

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from chassis.front_office import FrontOfficeSettings
-from chassis.limit_settings import LimitSettings
-from chassis.place_settings import PlaceSettings
-from chassis.seal_settings import SealSettings
-from chassis.settings import RpcSettings, SealingKey
+from chassis.config.settings import RpcSettings, SealingKey
+from chassis.domain.deadline_settings import LimitSettings
+from chassis.domain.front_office_settings import FrontOfficeSettings
+from chassis.domain.official_seal_settings import SealSettings
+from chassis.domain.place_settings import PlaceSettings
 
 
 class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, FrontOfficeSettings):

@@ -37,9 +37,9 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.types import TypeEngine
 
-from chassis import outbox
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.events import DocumentsUndone
 from services.cases.catalogue.model import ServiceItem

@@ -11,8 +11,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, Self
 
-from chassis.calendars import WEEKDAYS_EVERYWHERE, Calendars
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from contracts.actors import Actor
 from services.cases.catalogue.live import VERSIONS
 from services.cases.catalogue.model import Catalogue, ServiceItem

@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 from types import MappingProxyType
 from typing import Any
 
-from chassis.working_days import Calendar
+from chassis.domain.working_days import Calendar
 from contracts.actors import Actor
 from contracts.encounters import tells_opinion
 from services.cases.catalogue.model import Catalogue

@@ -1,4 +1,4 @@
-from chassis.run import run
+from chassis.runtime.run import run
 
 if __name__ == "__main__":
     run("services.identity.service:IdentityService", keeps_blocks=True)

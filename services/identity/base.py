@@ -12,9 +12,9 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from datetime import timedelta
 from functools import lru_cache
 
-from chassis import clock
-from chassis.service import Service
-from chassis.use_cases import RpcWith
+from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.service import Service
+from chassis.util import clock
 from services.identity.keys import Keys
 from services.identity.settings import IdentitySettings
 from services.identity.transaction import Call, Configuration, Transaction

@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 import httpx2
 
-from chassis import management
+from chassis.messaging import management_api
 
 _TIMEOUT_SECONDS = 5.0
 
@@ -41,7 +41,7 @@ class Management:
 
     def __init__(self, url: str, vhost: str) -> None:
         self._vhost = quote(vhost, safe="")
-        self._client = management.client(url, _TIMEOUT_SECONDS)
+        self._client = management_api.client(url, _TIMEOUT_SECONDS)
 
     def connections(self) -> list[Connection]:
         """Return all open connections to the message broker, including those of the platform. Connections that are

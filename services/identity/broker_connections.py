@@ -19,7 +19,8 @@ from enum import StrEnum
 
 import httpx2
 
-from chassis import clock, outside
+from chassis.observability import dependency_health
+from chassis.util import clock
 from services.identity import metrics
 from services.identity.broker import Connection, Consumer, Management
 from services.identity.clients.domain import Client
@@ -90,10 +91,10 @@ class ConnectionCloser:
                 error,
             )
             self._is_blind = True
-            outside.fails(outside.BROKER_MANAGEMENT, type(error).__name__)
+            dependency_health.fails(dependency_health.BROKER_MANAGEMENT, type(error).__name__)
         else:
             self._is_blind = False
-            outside.works(outside.BROKER_MANAGEMENT)
+            dependency_health.works(dependency_health.BROKER_MANAGEMENT)
             metrics.broker_watched.set(clock.timestamp())
 
     def _check(self, clients: dict[str, Client], now: datetime) -> None:

@@ -9,7 +9,8 @@ from typing import Any
 
 import httpx2
 
-from chassis import hardening, statusz
+from chassis.config import hardening_checks
+from chassis.observability import statusz
 from contracts.broker_accounts import NOTHING, Account, accounts
 from services.identity.broker import Management
 
@@ -23,9 +24,9 @@ def look(url: str, vhost: str) -> None:
             found = judge(*management.rights(), vhost)
     except (httpx2.HTTPError, ValueError, KeyError):
         # the command then says that it could not see them
-        statusz.forget(hardening.BROKER_RIGHTS)
+        statusz.forget(hardening_checks.BROKER_RIGHTS)
     else:
-        statusz.tell(hardening.BROKER_RIGHTS, lambda: found)
+        statusz.tell(hardening_checks.BROKER_RIGHTS, lambda: found)
 
 
 def judge(users: Rows, permissions: Rows, topics: Rows, vhost: str) -> dict[str, list[str]]:

@@ -10,8 +10,8 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis import recently
-from chassis.database import Database, Session
+from chassis.db import deduplication
+from chassis.db.database import Database, Session
 from contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo, platform_clients, store
 from services.identity.accounts.domain import DemoDataInProduction
@@ -154,7 +154,7 @@ _REMOVERS = (
     upstream_store.remove_expired,
     sessions.remove_old_notices,
     keys.remove_retired,
-    recently.prune,
+    deduplication.prune,
 )
 
 

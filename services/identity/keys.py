@@ -6,9 +6,9 @@ import hmac
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from chassis import context, typed_codes
-from chassis.limits import Bucket, Rule, subscriber
-from chassis.sealing import derive
+from chassis.crypto.encryption import derive
+from chassis.db.rate_limits import Bucket, Rule, subscriber
+from chassis.util import readable_codes, request_context
 from contracts import typed
 from services.identity.identifiers.vault import Vault
 from services.identity.sealing import Seal
@@ -88,7 +88,7 @@ class LimitKeys:
     def of_address(self, rule: Rule, *who: str) -> list[Bucket]:
         """Return the bucket in which the tries of the caller's IP address are counted. The list is empty if the call
         did not come through the gateway, because then there is no IP address."""
-        address = context.address.get()
+        address = request_context.address.get()
         return [self.bucket(rule, subscriber(address), *who)] if address else []
 
 
@@ -132,10 +132,10 @@ class NoticeKeys:
 def _notice_code(key: bytes, notice: str) -> str:
     number = int.from_bytes(hmac.digest(key, notice.encode(), "sha256"))
     characters = ""
-    for _ in range(typed_codes.LENGTH):
-        number, index = divmod(number, len(typed_codes.ALPHABET))
-        characters += typed_codes.ALPHABET[index]
-    return typed_codes.shown(characters)
+    for _ in range(readable_codes.LENGTH):
+        number, index = divmod(number, len(readable_codes.ALPHABET))
+        characters += readable_codes.ALPHABET[index]
+    return readable_codes.shown(characters)
 
 
 def _hash_of(key: bytes, code: str) -> str:

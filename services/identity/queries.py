@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import store
 from services.identity.clients.domain import Client
 

@@ -10,8 +10,8 @@ import uuid
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from chassis import outbox
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import outbox
 from contracts import typed
 from contracts.actors import SYSTEM
 from contracts.errors import Fault, InvalidInput, UsernameTaken

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from chassis.resealing import SealedColumn
+from chassis.db.key_rotation import SealedColumn
 from services.identity import tables
 from services.identity.access_log import cuts
 from services.identity.access_log import sealing as access_log

@@ -7,13 +7,13 @@ import hashlib
 import hmac
 import secrets
 
-from chassis import sealing
-from chassis.sealing import SealedOtherwise, SealingKeyUnusable
+from chassis.crypto import encryption
+from chassis.crypto.encryption import SealedOtherwise, SealingKeyUnusable
 
 __all__ = ("Seal", "SealedOtherwise", "SealingKeyUnusable", "hash_secret", "is_secret", "new_secret")
 
 
-class Seal(sealing.Seal):
+class Seal(encryption.Seal):
     """Encrypts and decrypts values with a key that is derived from ONEHALL_COOKIE_KEY. While that setting is being
     changed, it can also decrypt what was encrypted with the old key, ONEHALL_OTHER_COOKIE_KEY."""
 

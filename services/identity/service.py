@@ -9,11 +9,12 @@ from typing import Any
 import psycopg2
 from nameko.extensions import DependencyProvider
 
-from chassis import clock, starts
-from chassis.database import Session
-from chassis.polling import scaled
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.db import startup_log
+from chassis.db.database import Session
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
+from chassis.util import clock
+from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import NotPermitted, ServiceUnavailable
 from services.identity import broker_rights, commands, metrics, queries
@@ -92,12 +93,12 @@ class IdentityService(
 
     @rpc
     def note_start(self, process: str, commit: str, fingerprints: dict[str, str], key_name: str) -> None:
-        """Save with which release and settings a process was started (`chassis.starts`). The gateway calls this,
-        because it has no database of its own."""
+        """Save with which release and settings a process was started (`chassis.db.startup_log`). The gateway calls
+        this, because it has no database of its own."""
         if self.actor != SYSTEM:
             raise NotPermitted("note_start")
         try:
-            starts.save(self.database.url, process, commit, fingerprints, key_name)
+            startup_log.save(self.database.url, process, commit, fingerprints, key_name)
         except psycopg2.Error as error:
             raise ServiceUnavailable("database") from error
 

@@ -6,7 +6,7 @@ from typing import Self
 
 from pydantic import Field, SecretStr, field_validator, model_validator
 
-from chassis.settings import ManagingSettings, RpcSettings, SealingKey
+from chassis.config.settings import ManagingSettings, RpcSettings, SealingKey
 
 
 class IdentitySettings(RpcSettings, ManagingSettings):

@@ -14,13 +14,13 @@ from datetime import datetime, timedelta
 from functools import cached_property
 from typing import Any
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from contracts.actors import Actor
 from services.identity.keys import Keys
 
 Offload = Callable[..., Any]
 """A function that runs another, slow function in a thread of its own, so that other calls need not wait
-(`chassis.run.offload`)."""
+(`chassis.runtime.run.offload`)."""
 
 
 @dataclass(frozen=True, slots=True)

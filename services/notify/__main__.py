@@ -1,3 +1,3 @@
-from chassis.run import run
+from chassis.runtime.run import run
 
 run("services.notify.service:NotifyService")

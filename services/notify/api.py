@@ -10,8 +10,8 @@ from urllib.parse import quote_plus, urlsplit
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.settings import Address, ProcessSettings
-from chassis.trust import authorities_for
+from chassis.config.settings import Address, ProcessSettings
+from chassis.net.ca_bundle import authorities_for
 
 CLIENT = "notify"
 _SCOPE = "contacts codes"

@@ -6,7 +6,7 @@ import uuid
 from datetime import date
 from typing import Any, Final
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from contracts.actors import Actor
 from contracts.envelope import Envelope

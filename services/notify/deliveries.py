@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify.choices.topics import DIGEST, ENDED_BY, PROGRESS, URGENT_LETTERS, events_of
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS, FALLBACKS, MAIL
 

@@ -12,7 +12,7 @@ from typing import Any
 
 import httpx2
 
-from chassis.trust import authorities_for
+from chassis.net.ca_bundle import authorities_for
 from services.notify.api import Api, ApiSettings, ApiUnavailable
 from services.notify.domain import CHANNELS, Channel
 from services.notify.wording import Appointment, ItemNames, Standing, known_locale

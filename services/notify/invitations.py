@@ -8,7 +8,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 

@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from contracts.errors import InvalidInput
 from services.notify import store, told

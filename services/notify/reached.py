@@ -12,7 +12,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify.api import ApiUnavailable
 from services.notify.choices.topics import ASKING, REMINDERS
 from services.notify.domain import EXTRA_CHANNELS

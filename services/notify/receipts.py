@@ -12,7 +12,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify import metrics
 from services.notify.channels.base import Receipt
 from services.notify.choices.topics import DIGESTS

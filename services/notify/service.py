@@ -6,13 +6,13 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from chassis import clock
-from chassis.bus import on_event
-from chassis.calendars import MAINLAND, published
-from chassis.database import Session
-from chassis.rpc import rpc
-from chassis.schedule import Due
-from chassis.timer import on_due, timer
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain.calendars import MAINLAND, published
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due, timer
+from chassis.util import clock
 from contracts.envelope import Envelope
 from services.notify import callbacks, commands, invitations, metrics, queries, reached, receipts, threads, tracking
 from services.notify.bulletins.service import BulletinEntrypoints

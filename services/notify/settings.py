@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pydantic import Field, SecretStr
 
-from chassis.limit_settings import CalendarFile
-from chassis.settings import PathSecret, RpcSettings, TimeZone
+from chassis.config.settings import PathSecret, RpcSettings, TimeZone
+from chassis.domain.deadline_settings import CalendarFile
 from services.notify.api import ApiSettings
 from services.notify.post_settings import PostSettings
 

@@ -26,9 +26,9 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, UUID, insert
 
-from chassis import context
-from chassis.database import Session, at_end
-from chassis.prepared import Prepared
+from chassis.db.database import Session, at_end
+from chassis.db.prepared_statements import Prepared
+from chassis.util import request_context
 from contracts import security
 from services.notify import told
 from services.notify.choices import digests
@@ -204,7 +204,7 @@ def tell(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
         "gathered": choices.LISTED_WORK,
         "is_by_letter": is_by_letter(notice.event),
         "wording": told.version_in_use(notice.event),
-        "correlation_id": context.correlation_id.get(),
+        "correlation_id": request_context.correlation_id.get(),
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
     values = row | about | traits | {"channels": list(channels)}

@@ -13,8 +13,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.notify import told
 from services.notify.locales import LOCALES
 from services.notify.queries import HelpersOf, find_helpers, present_message, read_cursor, write_cursor

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from services.notify.account_wording import render_security
 from services.notify.locales import LOCALES

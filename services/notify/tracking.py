@@ -10,7 +10,7 @@ from uuid import UUID
 
 from sqlalchemy import text
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.notify.choices.store import LISTED_WORK

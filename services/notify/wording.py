@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from jinja2 import Environment, StrictUndefined, Template
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from services.notify.choices.topics import OF_CASES
 from services.notify.domain import Form
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest

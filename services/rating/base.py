@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from chassis import clock, places
-from chassis.calendars import published
-from chassis.database import Session
-from chassis.placed_actors import PlacedActorProvider
-from chassis.service import Service
-from chassis.use_cases import RpcWith
+from chassis.db.database import Session
+from chassis.domain import places
+from chassis.domain.actor_region import PlacedActorProvider
+from chassis.domain.calendars import published
+from chassis.runtime.rpc_shortcuts import RpcWith
+from chassis.runtime.service import Service
+from chassis.util import clock
 from contracts.actors import SYSTEM, Actor
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction

@@ -12,9 +12,9 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.schedule import Due
-from chassis.working_days import day_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import day_of
 from services.rating.domain import RatedCase
 from services.rating.figures.counting import BY_DEFAULT, Place, publish
 from services.rating.transaction import Transaction
@@ -51,7 +51,7 @@ def plan(tx: Transaction, case: RatedCase) -> None:
     if its region does not have this rule."""
     days = tx.settings.default_days.get(case.region)
     if days is not None:
-        schedule.at(tx.session, tx.now + timedelta(days=days), DEFAULT, case.number, {})
+        scheduled_events.at(tx.session, tx.now + timedelta(days=days), DEFAULT, case.number, {})
 
 
 def count_unrated(tx: Transaction, due: Due) -> None:
@@ -67,14 +67,14 @@ def pause(tx: Transaction, case: RatedCase) -> None:
     The scheduled event is moved and not cancelled, because `take_out` has to find it.
     """
     if case.region in tx.settings.default_days:
-        schedule.at(tx.session, tx.now + LONGEST_REVIEW, DEFAULT, case.number, {"is_reopened": True})
+        scheduled_events.at(tx.session, tx.now + LONGEST_REVIEW, DEFAULT, case.number, {"is_reopened": True})
         take_back(tx, case.number)
 
 
 def cancel(tx: Transaction, number: str) -> None:
     """Cancel the day on which a case would count as fairly satisfied, because it is being rated now. Call this before
     the rating is saved, and `take_back` at the end of the same transaction."""
-    schedule.cancel(tx.session, DEFAULT, number)
+    scheduled_events.cancel(tx.session, DEFAULT, number)
 
 
 def take_back(tx: Transaction, number: str) -> None:

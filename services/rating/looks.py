@@ -1,4 +1,5 @@
-"""Reports to the access log who has read ratings and messages that people gave under their names (`chassis.looks`).
+"""Reports to the access log who has read ratings and messages that people gave under their names
+(`chassis.domain.audit_log`).
 
 For anonymous ratings nothing is reported, because the entry would be in the author's own access log and connect the
 rating to the author.
@@ -9,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from chassis.looks import CLERK, Look, tell_all, viewer_of
+from chassis.domain.audit_log import CLERK, Look, tell_all, viewer_of
 from contracts import access
 from contracts.events import OpinionViewed
 from contracts.regions import is_competent

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from chassis.front_office import FrontOfficeSettings
+from chassis.domain.front_office_settings import FrontOfficeSettings
 
 
 class MessageSettings(FrontOfficeSettings):

@@ -11,9 +11,9 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.schedule import Due
-from chassis.working_days import end_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import end_of
 from services.rating.encounters.detaching import detach
 from services.rating.figures.editions import count_served, make_edition
 from services.rating.rectifications.asking_again import ask_again
@@ -37,7 +37,7 @@ def work(tx: Transaction, due: Due) -> None:
     if not due.data.get("is_detached"):
         tx.session.execute(_DETACH_FORMER)
         is_detached = not detach(tx)
-        schedule.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
+        scheduled_events.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
         return
     # lock the tables in the same order as others: matters, then the counts for the next edition, then the public
     # figures
@@ -46,4 +46,4 @@ def work(tx: Transaction, due: Due) -> None:
         ask_again(tx)
     make_edition(tx)
     counted = count_served(tx, due.data.get("counted", "-infinity"))
-    schedule.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})
+    scheduled_events.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})

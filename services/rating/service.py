@@ -3,12 +3,12 @@ rectifications are in their own folders."""
 
 from __future__ import annotations
 
-from chassis import calendar_revisions, staff_posts
-from chassis.bus import on_event
-from chassis.calendars import published
-from chassis.database import Session
-from chassis.schedule import Due
-from chassis.timer import on_due, timer
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain import deadline_recalculation, staff_posts
+from chassis.domain.calendars import published
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.timer import on_due, timer
 from contracts.envelope import Envelope
 from services.rating import defaults, nights, queries
 from services.rating.base import rpc_in_transaction
@@ -67,13 +67,13 @@ class RatingService(
     def on_left(self, session: Session, due: Due) -> None:
         leaving.give_back(self.within(session), due.key)
 
-    @timer(interval=calendar_revisions.EVERY_SECONDS)
+    @timer(interval=deadline_recalculation.EVERY_SECONDS)
     def count_limits_anew(self) -> None:
         """Check regularly whether the calendar has changed. If it has, calculate the last days of citizens' messages
         and rectifications after bad ratings again."""
         calendars = published(self.settings.calendar_file)
-        if calendar_revisions.is_in_force(self.database, calendars):
-            calendar_revisions.count_anew(self.database, calendars, LIMITS, self._count_anew)
+        if deadline_recalculation.is_in_force(self.database, calendars):
+            deadline_recalculation.count_anew(self.database, calendars, LIMITS, self._count_anew)
 
     def _count_anew(self, session: Session, name: str, due: Due) -> None:
         tx = self.within(session)

@@ -8,8 +8,8 @@ from typing import Annotated, Final
 
 from pydantic import AfterValidator, Field
 
-from chassis.place_settings import PlaceSettings
-from chassis.settings import RpcSettings
+from chassis.config.settings import RpcSettings
+from chassis.domain.place_settings import PlaceSettings
 from services.rating.message_settings import MessageSettings
 from services.rating.rectification_settings import RectificationSettings
 

@@ -23,7 +23,7 @@ from sqlalchemy import (
     text,
 )
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.rating.domain import RatedCase
 
 metadata = MetaData()

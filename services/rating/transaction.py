@@ -10,10 +10,10 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import Self
 
-from chassis.calendars import Calendars
-from chassis.database import Session
-from chassis.places import Places
-from chassis.working_days import add_days, day_of
+from chassis.db.database import Session
+from chassis.domain.calendars import Calendars
+from chassis.domain.places import Places
+from chassis.domain.working_days import add_days, day_of
 from contracts.actors import Actor
 from services.rating.settings import RatingSettings
 

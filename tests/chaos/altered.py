@@ -13,8 +13,10 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis import failpoints, inbox, outbox, run
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import inbox, outbox
+from chassis.runtime import run
+from chassis.util import failpoints
 from contracts import topology
 from contracts.envelope import Envelope
 

@@ -9,8 +9,8 @@ from pika.channel import Channel
 from pika.frame import Method
 from pika.spec import Basic, Confirm
 
+from chassis.relay.batch_publish import Connection
 from chassis.relay.main import main
-from chassis.relay.wire import Connection
 
 OnFrame = Callable[[Method], None]
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pika
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from cli.demo import SECRET
 from contracts import topology
 from onehall.local.platform import Platform
@@ -52,7 +52,7 @@ def readers(platform: Platform, queue: str) -> int:
     """How many read it; nobody reads a queue that the relay has not made yet."""
     connection = pika.BlockingConnection(pika.URLParameters(platform.environment["AMQP_URI"]))
     try:
-        if not broker.exists(connection, queue):
+        if not broker_topology.exists(connection, queue):
             return 0
         return int(connection.channel().queue_declare(queue, passive=True).method.consumer_count)
     finally:

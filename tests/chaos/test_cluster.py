@@ -9,8 +9,8 @@ import httpx2
 import psycopg2
 import pytest
 
-from chassis import outbox
-from chassis.database import Database
+from chassis.db.database import Database
+from chassis.messaging import outbox
 from contracts import topology
 from contracts.actors import SYSTEM
 from contracts.events import CaseClosed, CaseSubmitted

@@ -8,8 +8,8 @@ import httpx2
 import pika
 import pytest
 
-from chassis import broker
-from chassis.relay.stuck import STUCK_SECONDS
+from chassis.messaging import broker_topology
+from chassis.relay.stuck_queues import STUCK_SECONDS
 from contracts import topology
 from tests.chaos.faults import let_queues_be_written, programs_of, stopped
 from tests.chaos.load import under_load
@@ -106,7 +106,7 @@ def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too
         for _ in range(2):
             with broker_channel(platform) as channel:
                 channel.queue_delete(SERVICE.dead)
-                wait_until("it is there", lambda: broker.exists(channel.connection, SERVICE.dead))
+                wait_until("it is there", lambda: broker_topology.exists(channel.connection, SERVICE.dead))
     ledger.require_one_effect_each(cases)
 
 
@@ -133,7 +133,7 @@ def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, peo
 
 
 def wait_until_answers_are_read(channel):
-    wait_until("it is there", lambda: broker.exists(channel.connection, ANSWERS.name))
+    wait_until("it is there", lambda: broker_topology.exists(channel.connection, ANSWERS.name))
     wait_until("cases reads it", lambda: channel.queue_declare(ANSWERS.name, passive=True).method.consumer_count)
 
 

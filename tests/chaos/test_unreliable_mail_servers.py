@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL

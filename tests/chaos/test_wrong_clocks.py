@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from chassis.clock import WRONG
+from chassis.util.clock import WRONG
 from cli.demo import PASSWORD
 from cli.oidc import sign_in
 from tests.chaos.faults import last

@@ -28,7 +28,7 @@ from pydantic_settings import BaseSettings
 from supervisor.options import ServerOptions
 
 from chassis.broker_definitions import password_name
-from chassis.settings import load
+from chassis.config.settings import load
 from cli.platform import OperatorSettings
 from cli.taking_over import TakeOverSettings
 from contracts.broker_accounts import accounts

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from chassis.direct_calls import reply_to_caller
+from chassis.runtime.rpc_over_http import reply_to_caller
 from contracts.errors import ERROR_OF_PATH, ServiceError
 
 FAULT = {"pointer": "/birth_date", "rule": "format", "value": "date"}

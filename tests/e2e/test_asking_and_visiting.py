@@ -4,8 +4,8 @@ visit."""
 import pytest
 from playwright.sync_api import expect
 
-from chassis import clock
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
+from chassis.util import clock
 from tests.accessibility import require_for_everybody
 from tests.processes import wait_until
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures

@@ -6,7 +6,7 @@ import httpx2
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import PASSWORD
 from tests import dovecot
 from tests.bounces import ADDRESS, report

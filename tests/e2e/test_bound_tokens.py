@@ -15,7 +15,7 @@ from authlib.oauth2.rfc7636 import create_s256_code_challenge
 from joserfc import jws
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import SECRET
 from cli.oidc import Client, authorize, sign_in
 from onehall.local.platform import Platform

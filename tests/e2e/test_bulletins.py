@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 import httpx2
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import ITEM, PASSWORD
 from contracts.envelope import Envelope
 from contracts.events import ItemChanged

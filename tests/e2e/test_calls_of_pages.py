@@ -12,8 +12,8 @@ from urllib.parse import quote
 import httpx2
 import pytest
 
-from chassis import context
-from chassis.settings import load
+from chassis.config.settings import load
+from chassis.util import request_context
 from cli.demo import ITEM
 from gateway.app import create_app
 from gateway.rpc.broker import Broker
@@ -52,7 +52,7 @@ class CountingRpc(Rpc):
 
     async def send(self, call: Call) -> Any:
         called = f"{call.name} {call.args[0]}" if call.method == "answer_protocol" else call.name
-        self.calls[context.correlation_id.get()].append(called)
+        self.calls[request_context.correlation_id.get()].append(called)
         return await super().send(call)
 
 

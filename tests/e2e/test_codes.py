@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from services.identity.codes.commands import check_code, issue_code
 from services.identity.codes.domain import Recipient

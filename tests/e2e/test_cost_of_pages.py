@@ -18,11 +18,11 @@ from typing import Any
 import httpx2
 import pytest
 
-from chassis import context
-from chassis.database import Database
-from chassis.direct_calls import reply_to_caller
-from chassis.service import Service
-from chassis.settings import load
+from chassis.config.settings import load
+from chassis.db.database import Database
+from chassis.runtime.rpc_over_http import reply_to_caller
+from chassis.runtime.service import Service
+from chassis.util import request_context
 from cli.demo import ITEM, PASSWORD
 from contracts.errors import ServiceError
 from gateway.app import create_app
@@ -93,7 +93,7 @@ class InThisProcess(Direct):
             except ServiceError as error:
                 reply = reply_to_caller(None, (type(error), error, None))
         if call.name not in REMEMBERED:
-            self.made[context.correlation_id.get()].append((call.name, len(statements)))
+            self.made[request_context.correlation_id.get()].append((call.name, len(statements)))
         return dict(json.loads(json.dumps(reply)))
 
     async def close(self) -> None:

@@ -13,7 +13,7 @@ import httpx2
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import SECRET
 from departments import ClientCredentials, Subscriber
 from departments.answers import Answers

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from chassis import hardening
+from chassis.config import hardening_checks
 from contracts import topology
 from onehall.local.platform import Platform
 from tests.command_line import call_command
@@ -17,7 +17,7 @@ def test_every_process_and_role_is_judged(platform: Platform) -> None:
     code, told, said = call_command(platform.environment, "doctor", "--hardening", "--json")
     lines = {line["code"]: line for line in json.loads(told)["lines"]}
     assert code == 0, told + said
-    assert {f"weak-{rule}" for rule in hardening.RULES} <= lines.keys()
+    assert {f"weak-{rule}" for rule in hardening_checks.RULES} <= lines.keys()
     assert "weak-untold" not in lines
     roles = [line["values"]["service"] for line in json.loads(told)["lines"] if line["code"] == "role-well"]
     assert sorted(roles) == sorted(topology.SERVICES)

@@ -17,7 +17,7 @@ import pytest
 import yaml
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import PASSWORD
 from cli.oidc import sign_in
 from onehall.local import logins, wecom

@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 import pytest
 from playwright.sync_api import expect
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from services.identity import registering
 from services.identity.accounts.domain import Account

@@ -10,7 +10,7 @@ import httpx2
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import SECRET
 from departments import BrokerUnreachable, ClientCredentials, QueueNotFound, Subscriber
 from tests.processes import wait_until

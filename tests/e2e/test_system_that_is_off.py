@@ -18,10 +18,10 @@ import pytest
 from babel.dates import format_date
 from sqlalchemy import text
 
-from chassis.calendars import published
-from chassis.database import Database
-from chassis.schedule import Due
-from chassis.working_days import add_days, day_of, start_of
+from chassis.db.database import Database
+from chassis.db.scheduled_events import Due
+from chassis.domain.calendars import published
+from chassis.domain.working_days import add_days, day_of, start_of
 from cli.demo import PASSWORD
 from cli.kept_mails import KeptMails
 from onehall.local.platform import Platform

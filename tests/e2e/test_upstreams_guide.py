@@ -16,7 +16,7 @@ import httpx2
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import PASSWORD
 from cli.identity import at_once
 from cli.oidc import sign_in

@@ -19,7 +19,7 @@ import httpx2
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import PASSWORD
 from onehall.local import health
 from onehall.local.platform import Platform

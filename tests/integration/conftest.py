@@ -14,7 +14,7 @@ import pytest
 import trustme
 from argon2 import PasswordHasher
 
-from chassis.database import Database
+from chassis.db.database import Database
 from onehall.local.platform import Platform
 from services.identity import passwords
 from tests import lasting_writes

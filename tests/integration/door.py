@@ -18,8 +18,8 @@ from typing import Any
 import uvicorn
 from sqlalchemy import select, update
 
-from chassis.database import Database
-from chassis.service import ANONYMOUS
+from chassis.db.database import Database
+from chassis.runtime.service import ANONYMOUS
 from gateway.app import create_app
 from gateway.rpc.calls import Call, Calls
 from services.identity import tables

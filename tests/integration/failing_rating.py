@@ -5,7 +5,7 @@ from contracts import topology
 
 topology.RETRY_DELAYS = (0.1, 0.2)
 
-from chassis.run import run  # noqa: E402
+from chassis.runtime.run import run  # noqa: E402
 
 if __name__ == "__main__":
     run("tests.integration.failing_rating_service:FailingRatingService")

@@ -10,22 +10,22 @@ from pathlib import Path
 
 from sqlalchemy import text
 
-import chassis.consumer
-import chassis.rpc
-import chassis.timer
-from chassis.bus import on_event
-from chassis.rpc import rpc
+import chassis.runtime.consumer
+import chassis.runtime.rpc
+import chassis.runtime.timer
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
 
 # scheduled events run only when their timer is woken. `@on_due` reads this when the service is imported
-chassis.timer._DUE_SECONDS = 86_400
+chassis.runtime.timer._DUE_SECONDS = 86_400
 
 from services.rating.service import RatingService  # noqa: E402
 
 attempts = set()
 
 # read the queue of calls again at every turn, and not only after a silence, to show that no call is lost by it
-chassis.rpc._SILENCE_SECONDS = 0.0
-chassis.consumer._WAIT_SECONDS = 0.2
+chassis.runtime.rpc._SILENCE_SECONDS = 0.0
+chassis.runtime.consumer._WAIT_SECONDS = 0.2
 # decoding a large message as punycode would block the service for minutes. A test sees an exit without a stopwatch
 encodings.punycode.punycode_decode = lambda *_: os._exit(1)
 

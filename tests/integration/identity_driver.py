@@ -16,7 +16,7 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 from joserfc import jws, jwt
 from joserfc.jwk import ECKey, RSAKey
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from services.identity import commands, demo, registering
 from services.identity.accounts.domain import Account

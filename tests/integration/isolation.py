@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 from psycopg2 import sql
 
-from chassis import management
+from chassis.messaging import management_api
 from contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
@@ -28,7 +28,7 @@ class Isolation:
 
     def __init__(self, servers: Platform) -> None:
         self._port, self._password = servers.ports["database"], servers.secret["database"]
-        self._management = management.client(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], SLOW)
+        self._management = management_api.client(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], SLOW)
         for name in SERVICES:
             self._execute(_SAVE, name)
 

@@ -19,7 +19,7 @@ from urllib.parse import urlsplit
 
 import pika
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts.envelope import REPLAY_HEADER, Envelope
 from contracts.events import CaseSubmitted
 from contracts.topology import subscription_queue
@@ -47,7 +47,7 @@ class Queue:
         self._connection = pika.BlockingConnection(pika.URLParameters(amqp_uri))
         self._channel = self._connection.channel()
         self._channel.confirm_delivery()
-        broker.declare_unbound(self._channel, self.declared)
+        broker_topology.declare_unbound(self._channel, self.declared)
 
     def put(self, *messages: Envelope | bytes, replay: str | None = None) -> None:
         headers = None if replay is None else {REPLAY_HEADER: replay}

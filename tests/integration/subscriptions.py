@@ -12,8 +12,8 @@ import pika
 from pika.exceptions import ConnectionClosedByBroker
 from sqlalchemy import text
 
-from chassis import broker, outbox, replays
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
+from chassis.messaging import broker_topology, outbox, replays
 from contracts import topology
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
@@ -147,7 +147,7 @@ class Subscription:
         return [envelope.id for envelope in self.received]
 
     def is_there(self) -> bool:
-        return broker.exists(self.connection, self.queue.name)
+        return broker_topology.exists(self.connection, self.queue.name)
 
     def is_live(self) -> bool:
         """Return whether the queue only gets new events. Before that, the relay still sends parts of the history to

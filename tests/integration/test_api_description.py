@@ -13,7 +13,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import WORK_SCOPE
 from contracts.evidence import ANSWER_SCOPE
 from services.cases.catalogue.files import shipped

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 
 from bench import many_cases, restores
-from chassis.database import Database
+from chassis.db.database import Database
 from onehall.local.platform import Platform
 from services.cases.catalogue.files import shipped
 from services.cases.mending import counting

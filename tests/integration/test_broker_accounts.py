@@ -17,8 +17,8 @@ import pika
 import pytest
 from pika.exceptions import ChannelClosedByBroker
 
-from chassis import broker
 from chassis.broker_definitions import password_name
+from chassis.messaging import broker_topology
 from contracts import topology
 from contracts.broker_accounts import NAMES, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, accounts, rpc_queue
 from onehall.local.environment import broker_account, broker_password
@@ -53,10 +53,10 @@ def made(servers: Platform, amqp_uri: str) -> Iterator[None]:
     subscription and its queue."""
     for source in topology.publishers():
         with channel_of(servers, f"relay-{source}") as channel:
-            broker.declare(channel, topology.service_queues(source))
-            broker.declare(channel, topology.queues_from_outside(source))
+            broker_topology.declare(channel, topology.service_queues(source))
+            broker_topology.declare(channel, topology.queues_from_outside(source))
             if source == topology.SUBSCRIBABLE:
-                broker.declare(channel, [SUBSCRIPTION])
+                broker_topology.declare(channel, [SUBSCRIPTION])
     with channel_of(servers, "gateway") as channel:
         channel.exchange_declare(RPC_EXCHANGE, "topic", durable=True)
         for service in topology.SERVICES:
@@ -213,7 +213,7 @@ def test_an_account_can_do_nothing_else(case: Case, servers: Platform) -> None:
 def test_a_relay_whose_account_is_of_a_former_version_goes_on_without_the_queue_of_answers(servers: Platform) -> None:
     for account, is_made in (("relay-rating", False), ("relay-cases", True)):
         with channel_of(servers, account) as channel:
-            assert broker.try_to_declare(channel.connection, CASES_ANSWERS) is is_made
+            assert broker_topology.try_to_declare(channel.connection, CASES_ANSWERS) is is_made
             assert channel.is_open
 
 
@@ -221,7 +221,7 @@ def test_a_relay_finds_out_whether_it_may_make_a_new_queue(servers: Platform) ->
     new = topology.service_queue("identity", "rating")
     for account, may in (("relay-cases", False), ("relay-rating", True)):
         with channel_of(servers, account) as channel:
-            assert broker.may_declare(channel.connection, new) is may
+            assert broker_topology.may_declare(channel.connection, new) is may
             assert channel.is_open
 
 

@@ -18,7 +18,7 @@ import pytest
 from joserfc.jwk import ECKey
 from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker, ProbableAuthenticationError
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts import topology
 from onehall.local.platform import Platform
 from services.identity.broker import Management
@@ -87,7 +87,7 @@ def keys(servers: Platform) -> Iterator[Keys]:
 def queues(amqp_uri: str) -> Iterator[None]:
     connection = pika.BlockingConnection(pika.URLParameters(amqp_uri))
     made = (MINE, THEIRS, HOSPITALS)
-    broker.declare(connection.channel(), made)
+    broker_topology.declare(connection.channel(), made)
     yield
     for queue in made:
         for name in queue.parts:

@@ -13,7 +13,7 @@ import pika
 import psycopg2
 import pytest
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts import topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseClosed, EvidenceAnswered, RatingGiven
@@ -37,7 +37,7 @@ def log(tmp_path_factory):
 @pytest.fixture(scope="module")
 def rating(servers, amqp_uri, log):
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
-        broker.declare(connection.channel(), [QUEUE, ANSWERS])
+        broker_topology.declare(connection.channel(), [QUEUE, ANSWERS])
     port = servers.ports["rating"]
     settings = {"ONEHALL_HTTP_PORT": str(port)}
     with log.open("wb") as output, running(MODULE, servers.environment, log=output, **settings) as process:
@@ -48,7 +48,7 @@ def rating(servers, amqp_uri, log):
 def channel(amqp_uri, rating):
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         channel = connection.channel()
-        broker.declare(channel, [QUEUE])
+        broker_topology.declare(channel, [QUEUE])
         channel.queue_purge(QUEUE.dead)
         yield channel
 
@@ -245,7 +245,7 @@ def test_a_retry_queue_that_was_deleted_loses_nothing(channel, publish, done, co
     channel.queue_delete(QUEUE.retry(DELAYS[0]))
     event = publish(a_number("once"))
     wait_until("it has failed", lambda: counted("retried", "cases") == before + 1)
-    broker.declare(channel, [QUEUE])  # as the relay does when it notices the loss
+    broker_topology.declare(channel, [QUEUE])  # as the relay does when it notices the loss
     wait_until("it is handled after all", lambda: done(event.subject) == 1)
 
 
@@ -260,7 +260,7 @@ def test_a_service_waits_for_the_queue_that_its_relay_makes_and_hears_the_others
     before = counted("dead")
     answer(EvidenceAnswered("a request", "civil-affairs", "sealed"))
     wait_until("an answer has failed for good", lambda: counted("dead") > before)
-    broker.declare(channel, [QUEUE])
+    broker_topology.declare(channel, [QUEUE])
     event = publish(a_number())
     wait_until("it is handled", lambda: done(event.subject) == 1)
     assert health.answer(port, "/readyz") == 200

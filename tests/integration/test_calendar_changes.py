@@ -7,10 +7,11 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import calendar_revisions, schedule
-from chassis.calendars import WEEKDAYS_EVERYWHERE, Everywhere
-from chassis.places import Office
-from chassis.working_days import WEEKDAYS
+from chassis.db import scheduled_events
+from chassis.domain import deadline_recalculation
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Everywhere
+from chassis.domain.places import Office
+from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases.application import Application
@@ -57,9 +58,9 @@ def count_anew(database, calendars, now=NOW):
     def count(session, name, due):
         timing.count_anew(transaction(session, now=now, calendars=calendars), due.key)
 
-    if not calendar_revisions.is_in_force(database, calendars):
+    if not deadline_recalculation.is_in_force(database, calendars):
         return None
-    return calendar_revisions.count_anew(database, calendars, [timing.CLOCK], count)
+    return deadline_recalculation.count_anew(database, calendars, [timing.CLOCK], count)
 
 
 def seen(database, citizen, number):
@@ -97,14 +98,14 @@ def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, ci
     with opened(cases_database, actor=OFFICER, now=NOW) as tx:
         commands.act_on_case(tx, number, "request_correction", **asked)
     storm = Everywhere(WithDayOff(date(2026, 3, 4)), digest=str(uuid.uuid4()))
-    assert calendar_revisions.is_in_force(cases_database, storm)
+    assert deadline_recalculation.is_in_force(cases_database, storm)
     # the limit ends before anybody has calculated it again
     thursday = datetime(2026, 3, 4, 16, 0, 1, tzinfo=UTC)
 
     def pass_time(session, due):
         timing.pass_time(transaction(session, now=thursday - timedelta(hours=2), calendars=storm), due)
 
-    schedule.run_due(cases_database, "cases", timing.CLOCK, pass_time, thursday)
+    scheduled_events.run_due(cases_database, "cases", timing.CLOCK, pass_time, thursday)
     case, told = seen(cases_database, citizen, number)
     assert (case["status"], case["answer_by"], told) == ("correction_requested", "2026-03-05", 1)
 
@@ -148,7 +149,7 @@ def test_who_acts_before_the_limit_was_counted_anew_works_with_the_new_day(
     cases_database, citizen, number, storm, versions
 ):
     before, _ = seen(cases_database, citizen, number)
-    assert calendar_revisions.is_in_force(cases_database, storm)
+    assert deadline_recalculation.is_in_force(cases_database, storm)
     with opened(cases_database, actor=OFFICER, now=NOW, calendars=storm) as tx:
         commands.act_on_case(tx, number, "claim", versions=versions)
     after, told = seen(cases_database, citizen, number)
@@ -163,7 +164,7 @@ def test_a_message_that_is_taken_before_its_limit_was_counted_anew_gets_the_new_
     with rating_database.transaction() as session:
         tx = rating_transaction(session, citizen, NOW, WEEKDAYS_EVERYWHERE, message_days=3)
         matters.begin(tx, matter, begun, role="citizen")
-    assert calendar_revisions.is_in_force(rating_database, storm)
+    assert deadline_recalculation.is_in_force(rating_database, storm)
     with rating_database.transaction() as session:
         tx = rating_transaction(session, OFFICER, NOW, storm)
         taken = matters.take(tx, matters.lock(tx, MESSAGE, matter.id), "claim", claim, role="officer")
@@ -189,8 +190,8 @@ def test_the_limit_of_a_message_moves_too(rating_database, citizen, storm, is_fo
         def count(session, name, due):
             matters.count_anew(rating_transaction(session, now=NOW, calendars=calendars), MESSAGE, due)
 
-        assert calendar_revisions.is_in_force(rating_database, calendars)
-        counted = [calendar_revisions.count_anew(rating_database, calendars, [limit], count) for _ in range(2)]
+        assert deadline_recalculation.is_in_force(rating_database, calendars)
+        counted = [deadline_recalculation.count_anew(rating_database, calendars, [limit], count) for _ in range(2)]
         with rating_database.transaction() as session:
             return counted, matter_store.load(session, matter.id).due_on
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.schedule import Due
+from chassis.db.scheduled_events import Due
 from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases import commands

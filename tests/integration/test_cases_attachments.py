@@ -20,7 +20,7 @@ from PIL import Image
 from sqlalchemy import Engine, event, text
 from starlette.requests import ClientDisconnect
 
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved

@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.schedule import Due
+from chassis.db.scheduled_events import Due
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.local.virus_scanner import EICAR

@@ -8,10 +8,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.calendars import Everywhere
-from chassis.sealing import Seal
-from chassis.working_days import WEEKDAYS
+from chassis.crypto.encryption import Seal
+from chassis.db import scheduled_events
+from chassis.domain.calendars import Everywhere
+from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries, seals, store
@@ -292,7 +292,7 @@ def test_a_check_that_nobody_did_in_time_is_told_once(office, cases_database):
     office.check(done)
     last = datetime(2026, 3, 30, 15, 59, tzinfo=UTC)
     for now in (last, last + timedelta(minutes=1), last + timedelta(days=9)):
-        schedule.run_due(
+        scheduled_events.run_due(
             cases_database,
             "cases",
             checking.LIMIT,
@@ -313,7 +313,7 @@ def test_a_check_that_is_late_while_somebody_has_its_case_is_entered_once(office
         def handle(session, due):
             checking.pass_limit(transaction(session, now=now, calendars=calendars), due)
 
-        schedule.run_due(cases_database, "cases", checking.LIMIT, handle, now)
+        scheduled_events.run_due(cases_database, "cases", checking.LIMIT, handle, now)
 
     with cases_database.transaction() as session:
         store.lock_case(session, number)

@@ -11,8 +11,8 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db import scheduled_events
 from contracts.actors import Actor, Mandate
 from contracts.envelope import Envelope
 from contracts.errors import (
@@ -422,7 +422,7 @@ def test_a_form_without_a_draft_is_filed_as_it_was_asked_too(alice, cases_databa
 def run_due(cases_database):
     def run(now):
         handler = lambda session, due: drafts.look_after(transaction(session, now=now), due)  # noqa: E731
-        schedule.run_due(cases_database, "cases", drafts.LOOK_AFTER, handler, now)
+        scheduled_events.run_due(cases_database, "cases", drafts.LOOK_AFTER, handler, now)
 
     return run
 

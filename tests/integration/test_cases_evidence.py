@@ -9,8 +9,8 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import calendar_revisions
-from chassis.calendars import Everywhere
+from chassis.domain import deadline_recalculation
+from chassis.domain.calendars import Everywhere
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from contracts.id_numbers import with_check_digit
@@ -339,7 +339,7 @@ def test_a_day_off_that_is_announced_gives_a_source_one_day_more(hall):
     def count(session, name, due):
         evidence.count_anew(transaction(session, now=NOW, calendars=storm), due)
 
-    calendar_revisions.count_anew(hall.database, storm, [LIMIT], count)
+    deadline_recalculation.count_anew(hall.database, storm, [LIMIT], count)
     assert hall.request(known)["due_at"] == "2026-03-06T16:00:00Z"
     hall.pass_time(datetime(2026, 3, 5, 16, 0, tzinfo=UTC))
     assert hall.seen(number)["status"] == "asked"

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.schedule import Due
+from chassis.db.scheduled_events import Due
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import commands, own_data

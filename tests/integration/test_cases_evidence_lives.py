@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from chassis.working_days import WEEKDAYS, add_days, day_of
+from chassis.domain.working_days import WEEKDAYS, add_days, day_of
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.evidence import deciding, domain
 from services.cases.evidence import queries as evidence_queries

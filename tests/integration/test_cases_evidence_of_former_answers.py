@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from chassis.working_days import end_of
+from chassis.domain.working_days import end_of
 from cli import officers
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseDelivered

@@ -11,7 +11,7 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from chassis.schedule import Due
+from chassis.db.scheduled_events import Due
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.envelope import Envelope
 from contracts.errors import (

@@ -19,7 +19,7 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from sqlalchemy import NullPool, create_engine, text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from chassis.relay.replay_store import heard_by
 from contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
 from contracts.events import CaseRatingChanged, CaseRectificationOpened

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import context, typed_codes
+from chassis.util import readable_codes, request_context
 from contracts import typed
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted, TooManyAttempts
@@ -30,9 +30,9 @@ WRONG = "2222-2222-2222"
 
 @contextmanager
 def calling_from(address):
-    token = context.address.set(address)
+    token = request_context.address.set(address)
     yield
-    context.address.reset(token)
+    request_context.address.reset(token)
 
 
 @pytest.fixture(autouse=True)
@@ -112,7 +112,7 @@ def test_number_and_code_show_states_and_days_and_nothing_of_the_person(progress
 def test_the_code_may_be_typed_as_people_type(progress):
     code = progress.code()
     assert len(typed.code(code)) == 10
-    assert set(typed.code(code)) <= set(typed_codes.ALPHABET), (
+    assert set(typed.code(code)) <= set(readable_codes.ALPHABET), (
         "the alphabet leaves out characters that are easily mistaken, such as 0 and o"
     )
     copied = f"申请编号 {progress.number}，查询码 {code}。"

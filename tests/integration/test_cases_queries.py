@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis import paging
+from chassis.util import pagination
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import commands, own_data, queries
@@ -185,7 +185,7 @@ def test_an_officer_without_a_department_sees_none(read, submit):
     assert read(lists.list_cases, Actor(subject="x", client="web", roles=("officer",)), None, None)["items"] == []
 
 
-@pytest.mark.parametrize("cursor", ["x", "", "eA", "%%%%", "MjAyNjAz", paging.encode("elderly-card"), 5])
+@pytest.mark.parametrize("cursor", ["x", "", "eA", "%%%%", "MjAyNjAz", pagination.encode("elderly-card"), 5])
 def test_a_cursor_that_is_not_ours(read, citizen, cursor):
     with pytest.raises(InvalidInput) as refusal:
         read(lists.list_cases, citizen, cursor, None)

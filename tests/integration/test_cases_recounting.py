@@ -11,8 +11,8 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.calendars import WEEKDAYS_EVERYWHERE
+from chassis.db import scheduled_events
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases.application import Application
@@ -66,7 +66,7 @@ class Office:
             timing.recount_former(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
             done.add(due.key)
 
-        schedule.run_due(self.database, "cases", timing.RECOUNT, count, datetime.now(UTC))
+        scheduled_events.run_due(self.database, "cases", timing.RECOUNT, count, datetime.now(UTC))
         return done
 
     def due(self, number):

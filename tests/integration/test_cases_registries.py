@@ -11,8 +11,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text, update
 
-from chassis.sealing import Seal
-from chassis.webhooks.rules import MOST_FAILURES, Breaker
+from chassis.crypto.encryption import Seal
+from chassis.webhooks.retry_policy import MOST_FAILURES, Breaker
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
 from contracts.id_numbers import with_check_digit
 from onehall.local.evidence_registers import BIRTHS, HOSPITAL_SECRET, EvidenceRegister

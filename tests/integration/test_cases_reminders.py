@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
@@ -62,7 +62,7 @@ class Hall:
 
     def pass_time(self, at):
         for name, handler in HANDLERS.items():
-            schedule.run_due(
+            scheduled_events.run_due(
                 self.database, "cases", name, lambda session, due, do=handler: do(transaction(session, now=at), due), at
             )
 
@@ -84,7 +84,7 @@ class Hall:
     def state_on(self, number, day):
         """Run the clock of a case on this day. Return its status and the applicant's last day."""
         with opened(self.database, now=morning(day)) as tx:
-            case = timing.pass_time(tx, schedule.Due(number, tx.now, {}))
+            case = timing.pass_time(tx, scheduled_events.Due(number, tx.now, {}))
             reaching.follow_clock(tx, case)
         return case.status, case.answer_by
 

@@ -10,7 +10,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import Engine, event, text
 
-from chassis import context
+from chassis.util import request_context
 from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.cases import commands
@@ -253,7 +253,7 @@ def test_anyone_with_the_code_hears_what_it_is_and_no_name(office):
 @pytest.mark.attack("the code of a document is guessed")
 def test_a_wrong_code_is_not_found_and_counts_for_its_address(office):
     code = office.read(office.decide())["code"]
-    token = context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
+    token = request_context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
     try:
         for _ in range(VERIFY_ADDRESS.burst + 5):
             assert office.verify(code)["status"] == "valid"
@@ -265,7 +265,7 @@ def test_a_wrong_code_is_not_found_and_counts_for_its_address(office):
         assert isinstance(office.verify(code), TooManyAttempts)
         assert office.verify(code, at=NOW + timedelta(seconds=11))["status"] == "valid"
     finally:
-        context.address.reset(token)
+        request_context.address.reset(token)
 
 
 @pytest.mark.attack("a revoked certificate is shown as valid")

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.working_days import LOCAL
+from chassis.domain.working_days import LOCAL
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from services.cases import commands

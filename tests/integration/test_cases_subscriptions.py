@@ -10,8 +10,9 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import text
 
-from chassis import paging, subscriptions
+from chassis.messaging import subscriptions
 from chassis.relay.replay_store import ReplayStore
+from chassis.util import pagination
 from contracts.actors import Actor
 from contracts.errors import (
     AgreementNeeded,
@@ -425,7 +426,7 @@ def test_a_list_by_name_in_pages(create, do, agree, organisation):
     assert ([each["name"] for each in second["items"]], second["next"]) == (["c"], None)
 
 
-@pytest.mark.parametrize("cursor", ["x", "%", paging.encode("A B")])
+@pytest.mark.parametrize("cursor", ["x", "%", pagination.encode("A B")])
 def test_a_cursor_that_is_not_ours(create, do, name, cursor):
     create(DEPARTMENT, name)
     for question, more in ((queries.list_subscriptions, ()), (queries.list_replays, (name,))):
@@ -437,10 +438,10 @@ def test_a_cursor_that_is_not_ours(create, do, name, cursor):
 def test_a_cursor_with_an_offset_that_only_python_knows(create, do, name):
     """PostgreSQL refuses offsets of 16 hours and more."""
     create(DEPARTMENT, name)
-    cursor = paging.encode("2026-01-01T00:00:00+23:59")
+    cursor = pagination.encode("2026-01-01T00:00:00+23:59")
     assert do(queries.list_replays, DEPARTMENT, name, cursor, None)["items"] == []
     with pytest.raises(InvalidInput):
-        do(queries.list_replays, DEPARTMENT, name, paging.encode("0001-01-01T00:00:00+23:59"), None)
+        do(queries.list_replays, DEPARTMENT, name, pagination.encode("0001-01-01T00:00:00+23:59"), None)
 
 
 @pytest.mark.parametrize(

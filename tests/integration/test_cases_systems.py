@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
@@ -280,7 +280,7 @@ def go_on(office) -> None:
     def handle(session, due):
         systems.go_on(transaction(session, now=due.due_at + timedelta(seconds=1)), due)
 
-    while schedule.run_due(office.database, "cases", systems.MOVE, handle, NOW + timedelta(days=1)):
+    while scheduled_events.run_due(office.database, "cases", systems.MOVE, handle, NOW + timedelta(days=1)):
         pass
 
 

@@ -10,9 +10,9 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import Engine, event, text
 
-from chassis.calendars import WEEKDAYS_EVERYWHERE, Everywhere, Mainland, Override
-from chassis.paging import encode
-from chassis.working_days import WEEKDAYS, add_days, count_days, end_of, start_of
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Everywhere, Mainland, Override
+from chassis.domain.working_days import WEEKDAYS, add_days, count_days, end_of, start_of
+from chassis.util.pagination import encode
 from contracts.actors import Actor
 from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries, store

@@ -6,7 +6,7 @@ from contextlib import closing
 import pytest
 from sqlalchemy import text
 
-from chassis.relay.management import Management
+from chassis.relay.management_api import Management
 from contracts import topology
 from tests.integration.subscriptions import Subscription, Writer
 from tests.processes import Failpoint, kill, running, wait_until

@@ -7,11 +7,11 @@ from datetime import UTC, datetime
 import pika
 import pytest
 
-from chassis import broker, inbox, skipped_events
-from chassis.dead_letters import DeadLetters, Filter
-from chassis.inbox import Outcome, PredecessorMissing
-from chassis.relay.dead_positions import DeadPositions
-from chassis.relay.handled import Waiting
+from chassis.messaging import broker_topology, dead_letter_discard, inbox
+from chassis.messaging.dead_letters import DeadLetters, Filter
+from chassis.messaging.inbox import Outcome, PredecessorMissing
+from chassis.relay.consumer_progress import Waiting
+from chassis.relay.dead_letter_positions import DeadPositions
 from chassis.relay.replay_store import DeadLetter as DeadPosition
 from contracts import topology
 from contracts.envelope import REPLAY_HEADER, Envelope
@@ -34,7 +34,7 @@ def envelope_of(sequence: int, data: Event) -> Envelope:
 def connection(amqp_uri):
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         channel = connection.channel()
-        broker.declare(channel, [QUEUE])
+        broker_topology.declare(channel, [QUEUE])
         channel.queue_purge(QUEUE.name)
         channel.queue_purge(QUEUE.dead)
         yield connection
@@ -143,7 +143,7 @@ def test_a_discarded_event_lets_its_case_go_on(connection, bury, letters, notify
     assert handle(notify_database, parked).outcome is Outcome.PARKED
     bury(dead.to_json().encode())
     [letter] = letters.take(Filter(subject=subject))
-    skipped_events.discard(letters, letter, notify_database)
+    dead_letter_discard.discard(letters, letter, notify_database)
     assert everything_in(connection, QUEUE.name) == [parked.to_json().encode()]
     assert handle(notify_database, parked).outcome is Outcome.DONE
     assert handle(notify_database, dead).outcome is Outcome.DUPLICATE
@@ -156,7 +156,7 @@ def test_an_event_that_is_not_the_next_one_cannot_be_discarded(connection, bury,
         letters = DeadLetters(channel, QUEUE)
         [letter] = letters.take(Filter(subject=later.subject))
         with pytest.raises(PredecessorMissing):
-            skipped_events.discard(letters, letter, notify_database)
+            dead_letter_discard.discard(letters, letter, notify_database)
     assert everything_in(connection, QUEUE.dead) == [later.to_json().encode()]
 
 
@@ -164,7 +164,7 @@ def test_an_event_that_is_not_the_next_one_cannot_be_discarded(connection, bury,
 def test_giving_up_an_answer_of_a_source_moves_no_cursor_whatever_it_says(connection, cases_database):
     queue = topology.service_queue("cases", topology.ANSWERS)
     channel = connection.channel()
-    broker.declare(channel, [queue])
+    broker_topology.declare(channel, [queue])
     channel.queue_purge(queue.dead)
     number = uuid.uuid4().hex
     rated = envelope_of(1, RatingGiven(number, "x", "civil-affairs", "511602", "confirmation", "somebody", 5))
@@ -173,6 +173,6 @@ def test_giving_up_an_answer_of_a_source_moves_no_cursor_whatever_it_says(connec
     for envelope in (rated, envelope_of(7, EvidenceAnswered(number, "civil-affairs", "sealed"))):
         channel.basic_publish("", queue.dead, envelope.to_json().encode())
     for letter in letters.take(Filter()):
-        skipped_events.discard(letters, letter, cases_database)
+        dead_letter_discard.discard(letters, letter, cases_database)
     assert everything_in(connection, queue.dead) == []
     assert handle(cases_database, rated).outcome is Outcome.DONE

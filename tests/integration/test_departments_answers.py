@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 import pika
 import pytest
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts import topology
 from contracts.envelope import Envelope
 from departments import AccessRefused, BrokerUnreachable, ClientCredentials, ProviderUnreachable
@@ -34,7 +34,7 @@ SAID = {"result": "provided", "fields": {"full_name": "刘建国"}}
 def channel(amqp_uri: str) -> Iterator[Any]:
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         channel = connection.channel()
-        broker.declare(channel, [QUEUE])
+        broker_topology.declare(channel, [QUEUE])
         channel.queue_purge(QUEUE.name)
         yield channel
         channel.queue_purge(QUEUE.name)
@@ -103,12 +103,12 @@ def test_who_may_not_answer_and_what_nobody_takes_is_said(amqp_uri: str, channel
     with pytest.raises(BrokerUnreachable, match="did not accept the answer"):
         Answers(amqp_uri, "health").send(REQUEST, SAID)
     full = replace(QUEUE, most_bytes=1)
-    broker.declare(channel, [full])
+    broker_topology.declare(channel, [full])
     with pytest.raises(BrokerUnreachable, match="did not accept the answer"):
         # the broker may accept one or two messages more than the limit allows
         [Answers(amqp_uri, "health").send(REQUEST, SAID) for _ in range(20)]
     channel.queue_delete(QUEUE.name)
-    broker.declare(channel, [QUEUE])
+    broker_topology.declare(channel, [QUEUE])
 
 
 @pytest.mark.parametrize(

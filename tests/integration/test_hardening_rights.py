@@ -8,8 +8,9 @@ from contextlib import closing
 
 import pytest
 
-from chassis import management, statusz
-from chassis.hardening import BROKER_RIGHTS
+from chassis.config.hardening_checks import BROKER_RIGHTS
+from chassis.messaging import management_api
+from chassis.observability import statusz
 from cli import hardening
 from contracts import topology
 from contracts.broker_accounts import NAMES
@@ -34,7 +35,7 @@ def test_identity_sees_a_right_that_somebody_has_added(servers: Platform) -> Non
     well = {name: [] for name in NAMES}
     assert seen_by(servers, "identity") == well
     path = "/api/permissions/%2F/operator"
-    with management.client(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], 30) as broker:
+    with management_api.client(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], 30) as broker:
         before = broker.get(path).raise_for_status().json()
         try:
             broker.put(path, json=before | {"read": ".*"}).raise_for_status()

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import psycopg2
 import pytest
 
-from chassis import history
+from chassis.messaging import event_history
 from chassis.relay.retention import Retention
 from tests.processes import running, wait_until
 
@@ -36,7 +36,7 @@ def this_month():
 
 
 def make_old_month(cursor, month):
-    for statement in history.make_partition(month):
+    for statement in event_history.make_partition(month):
         cursor.execute(statement)
 
 
@@ -60,11 +60,11 @@ def all_is_published(cursor):
 
 
 def last_position(cursor):
-    return fetch(cursor, history.LAST_POSITION)
+    return fetch(cursor, event_history.LAST_POSITION)
 
 
 def test_the_months_to_come_are_made(servers, cursor):
-    last = history.partition(history.after(this_month(), history.MONTHS_AHEAD))
+    last = event_history.partition(event_history.after(this_month(), event_history.MONTHS_AHEAD))
     cursor.execute(f"DROP TABLE IF EXISTS {last}")
     with running(RELAY, servers.environment):
         wait_until("the month is made", lambda: last in partitions(cursor))
@@ -72,7 +72,7 @@ def test_the_months_to_come_are_made(servers, cursor):
 
 @pytest.mark.slow
 def test_a_month_older_than_is_kept_is_published_then_dropped_and_positions_go_on(servers, cursor):
-    month = history.after(this_month(), -7)
+    month = event_history.after(this_month(), -7)
     before = last_position(cursor) + fetch(cursor, UNPUBLISHED)
     make_old_month(cursor, month)
     file(cursor, month, 3)
@@ -80,7 +80,7 @@ def test_a_month_older_than_is_kept_is_published_then_dropped_and_positions_go_o
         wait_until("it is published", lambda: all_is_published(cursor))
         wait_until("no queue waits for it", lambda: fetch(cursor, OPEN_REPLAYS) == 0)
     with running(RELAY, servers.environment, ONEHALL_HISTORY_MONTHS="6"):
-        wait_until("it is dropped", lambda: history.partition(month) not in partitions(cursor))
+        wait_until("it is dropped", lambda: event_history.partition(month) not in partitions(cursor))
         assert fetch(cursor, "SELECT dropped FROM history") == before + 3
         file(cursor, this_month())
         wait_until("it is published", lambda: all_is_published(cursor))
@@ -88,11 +88,11 @@ def test_a_month_older_than_is_kept_is_published_then_dropped_and_positions_go_o
 
 
 def test_an_old_month_with_an_event_that_is_not_published_is_kept(servers, cursor):
-    month = history.after(this_month(), -9)
+    month = event_history.after(this_month(), -9)
     make_old_month(cursor, month)
     file(cursor, month)
     Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=6).keep()
-    assert history.partition(month) in partitions(cursor)
+    assert event_history.partition(month) in partitions(cursor)
 
 
 def test_replays_that_finished_long_ago_are_forgotten(servers, cursor):
@@ -109,7 +109,7 @@ def test_replays_that_finished_long_ago_are_forgotten(servers, cursor):
 
 @pytest.mark.slow
 def test_without_a_setting_everything_is_kept(servers, cursor):
-    month = history.after(this_month(), -8)
+    month = event_history.after(this_month(), -8)
     make_old_month(cursor, month)
     file(cursor, month)
     with running(RELAY, servers.environment):
@@ -118,12 +118,12 @@ def test_without_a_setting_everything_is_kept(servers, cursor):
         file(cursor, this_month())
         wait_until("it leads", lambda: all_is_published(cursor))
         assert relay.poll() is None
-    assert history.partition(month) in partitions(cursor)
+    assert event_history.partition(month) in partitions(cursor)
 
 
 def test_a_month_is_made_while_a_transaction_that_filed_is_open(servers, cursor):
     """A partition can be attached while other transactions write."""
-    last = history.partition(history.after(this_month(), history.MONTHS_AHEAD))
+    last = event_history.partition(event_history.after(this_month(), event_history.MONTHS_AHEAD))
     cursor.execute(f"DROP TABLE IF EXISTS {last}")
     with writing(servers), running(RELAY, servers.environment):
         wait_until("the month is made", lambda: last in partitions(cursor))

@@ -8,7 +8,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from chassis import context
+from chassis.util import request_context
 from services.identity.codes import commands as codes
 from services.identity.codes.domain import Recipient
 from services.identity.keys import LimitKeys
@@ -148,7 +148,7 @@ def test_a_link_to_us_alone_takes_nobody_to_a_client(driver, changes):
 )
 def test_an_address_that_guesses_is_stopped(driver, form):
     keys = driver.limit_keys = LimitKeys(COOKIE_KEY)
-    token = context.address.set(f"2001:db8:{secrets.token_hex(2)}:{secrets.token_hex(2)}::1")
+    token = request_context.address.set(f"2001:db8:{secrets.token_hex(2)}:{secrets.token_hex(2)}::1")
     try:
         client = "kiosk" if "device_code" in form else "app"
         assert driver.as_client(client, "token", **form).status == 400
@@ -159,7 +159,7 @@ def test_an_address_that_guesses_is_stopped(driver, form):
         stopped = driver.as_client(client, "token", **form)
         assert (stopped.status, stopped.headers["Retry-After"]) == (429, "1")
     finally:
-        context.address.reset(token)
+        request_context.address.reset(token)
 
 
 # Enumeration: answers and work are the same whether an account exists or not

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from sqlalchemy import select
 
-from chassis import context
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.codes import commands, domain, queries
@@ -131,11 +131,11 @@ def test_a_code_is_for_one_purpose_and_one_challenge(codes):
 @contextmanager
 def asking_in(browser: str) -> Iterator[None]:
     """Ask for codes in this browser."""
-    before = context.browser.set(browser)
+    before = request_context.browser.set(browser)
     try:
         yield
     finally:
-        context.browser.reset(before)
+        request_context.browser.reset(before)
 
 
 @pytest.mark.parametrize("which", [0, 1])

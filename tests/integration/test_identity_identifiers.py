@@ -10,7 +10,7 @@ import secrets
 import pytest
 from sqlalchemy import func, select, text, update
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.identity import tables as identity_tables
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import EMAIL, ID_NUMBER, PHONE, Particulars

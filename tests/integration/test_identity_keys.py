@@ -14,8 +14,8 @@ from joserfc.errors import JoseError
 from joserfc.jwk import ECKey, KeySet
 from sqlalchemy import text
 
-from chassis.database import Database
-from chassis.resealing import reseal
+from chassis.db.database import Database
+from chassis.db.key_rotation import reseal
 from services.identity.clients.domain import Client
 from services.identity.oauth import keys
 from services.identity.sealed_columns import SEALED_COLUMNS

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from chassis import context
-from chassis.limits import Rule
+from chassis.db.rate_limits import Rule
+from chassis.util import request_context
 from contracts import security
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from services.identity.limits.domain import KNOWLEDGE, KNOWLEDGE_ADDRESS, KNOWLEDGE_OF_ALL
@@ -99,9 +99,9 @@ def test_without_the_phone_nobody_uses_up_the_owners_tries(phone: AtKiosk) -> No
 
 @pytest.fixture
 def at_hall() -> Iterator[None]:
-    token = context.address.set("203.0.113.79")
+    token = request_context.address.set("203.0.113.79")
     yield
-    context.address.reset(token)
+    request_context.address.reset(token)
 
 
 @pytest.mark.attack("somebody who has found a phone signs in with it at a kiosk")

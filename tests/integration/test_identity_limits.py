@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from chassis import context
-from chassis.limits import subscriber
+from chassis.db.rate_limits import subscriber
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import SignInRefused, TooManyAttempts
 from services.identity import demo, passwords
@@ -43,16 +43,16 @@ KEYS = LimitKeys(COOKIE_KEY)
 
 @contextmanager
 def calling_from(address: str | None):
-    token = context.address.set(address)
+    token = request_context.address.set(address)
     yield
-    context.address.reset(token)
+    request_context.address.reset(token)
 
 
 @pytest.fixture(autouse=True)
 def address():
     """Let each test call from another network, because limits count by address."""
     with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
-        yield context.address.get()
+        yield request_context.address.get()
 
 
 class Door:
@@ -426,4 +426,4 @@ def test_a_call_that_did_not_come_through_the_door_has_no_address():
     with calling_from(None):
         assert KEYS.of_address(SIGN_IN_ADDRESS) == []
     # each thread of a test has a context of its own
-    assert contextvars.copy_context()[context.address]
+    assert contextvars.copy_context()[request_context.address]

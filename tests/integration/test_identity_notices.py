@@ -12,9 +12,9 @@ from joserfc import jwt
 from joserfc.jwk import KeySet
 from sqlalchemy import select
 
-from chassis.webhooks.addresses import Resolver
-from chassis.webhooks.rules import DELAYS, Result
+from chassis.webhooks.retry_policy import DELAYS, Result
 from chassis.webhooks.sender import Sender
+from chassis.webhooks.ssrf_guard import Resolver
 from services.identity import commands
 from services.identity.notices.commands import MOST_EACH, TAKEN_FOR
 from services.identity.notices.sending import NoticeSender

@@ -9,7 +9,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 from sqlalchemy import text
 
-from chassis import context
+from chassis.util import request_context
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
 from services.identity.factors import enrolment, passkeys, store
 from services.identity.factors.domain import MAX_PASSKEYS
@@ -307,14 +307,14 @@ def test_a_key_that_was_removed_lets_nobody_in(owner):
 
 
 def test_one_address_asks_for_so_many_challenges(owner):
-    token = context.address.set(f"2001:db8:{secrets.randbelow(60_000):x}::1")
+    token = request_context.address.set(f"2001:db8:{secrets.randbelow(60_000):x}::1")
     try:
         for _ in range(PASSKEY_ADDRESS.burst):
             owner.begin()
         with pytest.raises(TooManyAttempts):
             owner.begin()
     finally:
-        context.address.reset(token)
+        request_context.address.reset(token)
 
 
 # Adding one

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from sqlalchemy import event, select, text
 
-from chassis import context
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import (
     InvalidInput,
@@ -359,7 +359,7 @@ def test_a_code_is_guessed_five_times(owner):
 
 @pytest.mark.attack("codes of notices are guessed")
 def test_codes_of_notices_are_guessed_a_few_times_from_one_address(owner):
-    token = context.address.set("203.0.113.77")
+    token = request_context.address.set("203.0.113.77")
     try:
         for _ in range(RECOVERY_ADDRESS.burst):
             with pytest.raises(NotFound):
@@ -367,7 +367,7 @@ def test_codes_of_notices_are_guessed_a_few_times_from_one_address(owner):
         with pytest.raises(TooManyAttempts):
             refusing.refuse(owner.driver.as_call(), "2345-6789-abcd")
     finally:
-        context.address.reset(token)
+        request_context.address.reset(token)
 
 
 @pytest.mark.attack("a staff account is recovered with a stolen mailbox")
@@ -903,7 +903,7 @@ def test_a_thief_who_changes_the_number_again_does_not_silence_the_owner(owner):
 
 
 def test_a_code_to_a_former_address_proves_nothing(owner):
-    mine, before = Addresses(owner), context.browser.set("a browser")
+    mine, before = Addresses(owner), request_context.browser.set("a browser")
     try:
         owner.begin()
         code = owner.code("mail")
@@ -913,7 +913,7 @@ def test_a_code_to_a_former_address_proves_nothing(owner):
         with pytest.raises(InvalidInput):
             owner.prove(secret, code)
     finally:
-        context.browser.reset(before)
+        request_context.browser.reset(before)
 
 
 def test_objections_are_not_answered_from_inside_the_account(owner):

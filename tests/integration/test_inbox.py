@@ -11,9 +11,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis import inbox
-from chassis.database import Database
-from chassis.inbox import Outcome
+from chassis.db.database import Database
+from chassis.messaging import inbox
+from chassis.messaging.inbox import Outcome
 from contracts.envelope import Envelope
 from contracts.events import CaseSubmitted
 

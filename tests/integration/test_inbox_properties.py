@@ -1,9 +1,9 @@
 """Properties of the inbox: each case keeps its order, and each event has one effect. This holds for concurrent
 commands, ten workers in two replicas, and every mishap.
 
-The database is real. The bus behaves as badly as `chassis.bus` and a broker may: events come in any order and more than
-once. Handlers fail, so there are retries and dead letters. Processes die before the commit, after it, and before a
-parked event is deleted.
+The database is real. The bus behaves as badly as `chassis.runtime.event_handlers` and a broker may: events come in any
+order and more than once. Handlers fail, so there are retries and dead letters. Processes die before the commit, after
+it, and before a parked event is deleted.
 """
 
 from __future__ import annotations
@@ -21,8 +21,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis import inbox, outbox
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
+from chassis.messaging import inbox, outbox
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import CaseAccepted

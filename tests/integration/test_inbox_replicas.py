@@ -17,7 +17,7 @@ import pika
 import pytest
 from sqlalchemy import text
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts import topology
 from contracts.envelope import Envelope
 from contracts.events import CaseClosed
@@ -76,7 +76,7 @@ def replicas(servers, rating_database, tmp_path, channel):
 def channel(amqp_uri):
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         channel = connection.channel()
-        broker.declare(channel, [QUEUE])
+        broker_topology.declare(channel, [QUEUE])
         for name in QUEUE.parts:
             channel.queue_purge(name)
         yield channel

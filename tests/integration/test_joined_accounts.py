@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
@@ -105,7 +105,7 @@ def test_what_was_being_filed_comes_along_later(cases_database, former, person):
         joined_accounts.join_accounts(session, joined(former, person))
     late = file(former)
     with cases_database.transaction() as session:
-        due = schedule.hold(session, joined_accounts.AGAIN, former.subject)
+        due = scheduled_events.hold(session, joined_accounts.AGAIN, former.subject)
         joined_accounts.join_again(session, due)
     with opened(cases_database, actor=person) as tx:
         listed = [each["number"] for each in own_data.list_own_cases(tx, None, None)["items"]]

@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import staff_posts
-from chassis.places import Hall
+from chassis.domain import staff_posts
+from chassis.domain.places import Hall
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotPermitted

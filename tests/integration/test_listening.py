@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 
-from chassis import listening, postgres
+from chassis.db import pg_listener, postgres
 from tests.processes import wait_until
 from tests.read_only import all_sessions_read_only
 
@@ -17,12 +17,12 @@ def test_a_program_connects_again_when_its_server_has_become_read_only(servers, 
         opened.append(postgres.listen(*arguments))
         return opened[-1]
 
-    monkeypatch.setattr(listening, "listen", listen)
-    monkeypatch.setattr(listening, "LISTEN_SECONDS", 0.1)
-    monkeypatch.setattr(listening, "CONNECT_AGAIN_SECONDS", 0.1)
+    monkeypatch.setattr(pg_listener, "listen", listen)
+    monkeypatch.setattr(pg_listener, "LISTEN_SECONDS", 0.1)
+    monkeypatch.setattr(pg_listener, "CONNECT_AGAIN_SECONDS", 0.1)
 
     async def scenario() -> None:
-        listener = listening.Listener(servers.environment["ONEHALL_NOTIFY_DATABASE_URL"], "deliveries", lambda: None)
+        listener = pg_listener.Listener(servers.environment["ONEHALL_NOTIFY_DATABASE_URL"], "deliveries", lambda: None)
         running = asyncio.create_task(listener.run())
         with all_sessions_read_only(servers):
             await asyncio.to_thread(wait_until, "it has connected again", lambda: len(opened) > 1)

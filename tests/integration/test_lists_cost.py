@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
 from contracts.actors import Actor
 from services.cases import commands, own_data, seals
 from services.cases import queries as case_queries

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 from pydantic import SecretStr
 
-from chassis.database import Database
+from chassis.db.database import Database
 from tests.aliyun_sms import AliyunServer
 from tests.code_office import CodeOffice
 

@@ -14,7 +14,7 @@ from typing import Any
 import psycopg2
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify import store
 from services.notify.api import ApiUnavailable
 from services.notify.bounces import mailbox, reader

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from onehall.local import sms_provider
 from services.notify import store
 from services.notify.deliveries import NEWS

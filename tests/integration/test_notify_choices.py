@@ -15,8 +15,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.database import Database
+from chassis.db import scheduled_events
+from chassis.db.database import Database
 from contracts.errors import InvalidInput, NotFound
 from services.notify import store, tracking
 from services.notify.bounces import store as bounces
@@ -81,7 +81,9 @@ class Hall(Office):
 
     def let_digests_come(self) -> None:
         later = datetime.now(UTC) + timedelta(days=8)
-        schedule.run_due(self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), later)
+        scheduled_events.run_due(
+            self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), later
+        )
         self.send_due()
 
 

@@ -15,7 +15,7 @@ import pytest
 from pydantic import SecretStr
 from sqlalchemy import select
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts import security
 from contracts.actors import Actor
 from contracts.envelope import Envelope

@@ -11,8 +11,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.calendars import WEEKDAYS_EVERYWHERE, Published
+from chassis.db import scheduled_events
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Published
 from contracts.envelope import Envelope
 from contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
 from services.notify import queries, store
@@ -86,7 +86,9 @@ def told(notify_database):
 def open_offices(database, at=None):
     """Send the messages that wait for a working morning, for all mornings up to the time `at`. Without it, these are
     the mornings of the next ten days."""
-    schedule.run_due(database, "notify", WORK_DIGEST, digests.send, at or datetime.now(UTC) + timedelta(days=10))
+    scheduled_events.run_due(
+        database, "notify", WORK_DIGEST, digests.send, at or datetime.now(UTC) + timedelta(days=10)
+    )
 
 
 def escalate(database, event=ESCALATED, times=1):

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from chassis.database import Database
-from chassis.working_days import LOCAL, WEEKDAYS
+from chassis.db.database import Database
+from chassis.domain.working_days import LOCAL, WEEKDAYS
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify import store, tracking

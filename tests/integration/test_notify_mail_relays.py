@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from chassis import outside
-from chassis.database import Database
+from chassis.db.database import Database
+from chassis.observability import dependency_health
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL
@@ -108,7 +108,7 @@ def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_late
         post.tell(person)
     waiting = {name for name, row in post.rows().items() if row.status == "pending"}
     assert len(waiting) == len(people) - MOST_REFUSED + 1, "the first ones were told on the next channel"
-    assert "provider" in next(part for part, sight in outside.seen().items() if sight and sight.fault)
+    assert "provider" in next(part for part, sight in dependency_health.seen().items() if sight and sight.fault)
     relay.answers = {}
     for _ in range(2):
         post.make_due()

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from sqlalchemy import select, text
 
-from chassis import inbox as inbox_of_events
-from chassis.database import Database
+from chassis.db.database import Database
+from chassis.messaging import inbox as inbox_of_events
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotFound, NotPermitted

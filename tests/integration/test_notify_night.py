@@ -10,7 +10,7 @@ from email.message import EmailMessage
 
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify import queries, store, tracking
 from services.notify.deliveries import NEWS
 from services.notify.domain import DEFAULT_CHANNELS

@@ -13,7 +13,7 @@ import pytest
 from pydantic import SecretStr
 from sqlalchemy import text
 
-from chassis.webhooks.addresses import parse_networks
+from chassis.webhooks.ssrf_guard import parse_networks
 from services.notify import store
 from services.notify.api import ApiUnavailable
 from services.notify.channels.push import Push

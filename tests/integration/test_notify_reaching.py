@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from services.notify import reached, receipts, store, tracking
 from services.notify.api import ApiUnavailable
 from services.notify.channels.base import Away, Receipt, TextRefused

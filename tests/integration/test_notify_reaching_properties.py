@@ -12,7 +12,7 @@ from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify.channels.base import Away
 from services.notify.choices.topics import ACTION, topic_of
 from services.notify.domain import LETTER, MAIL, SMS

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify import receipts, store
 from services.notify.channels.base import Receipt
 from services.notify.deliveries import PENDING, SENT

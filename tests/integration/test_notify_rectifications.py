@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis.calendars import WEEKDAYS_EVERYWHERE
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.envelope import Envelope
 from contracts.events import (
     RaterAnswered,

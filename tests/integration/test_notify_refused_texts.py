@@ -14,7 +14,7 @@ import pytest
 import smpp34
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from services.notify import store, tracking
 from services.notify.directory import Contact

@@ -13,7 +13,7 @@ from typing import Any, cast
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused, Unanswered

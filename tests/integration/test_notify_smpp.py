@@ -17,7 +17,7 @@ import smpp34
 import trustme
 from sqlalchemy import select
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels import smpp

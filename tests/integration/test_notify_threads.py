@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts import security
 from contracts.envelope import Envelope
 from contracts.events import CaseAccepted, CaseApproved, CaseSubmitted, CorrectionRequested

@@ -11,8 +11,8 @@ from threading import Event
 
 import pytest
 
-from chassis.database import Database
-from chassis.postgres import listen
+from chassis.db.database import Database
+from chassis.db.postgres import listen
 from services.notify import store
 from services.notify.codes import Code
 from services.notify.deliveries import NEWS

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from chassis.migrate import migrate
 from contracts.actors import Actor
 from onehall.local import database as local

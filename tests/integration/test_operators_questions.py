@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from chassis import starts
-from chassis.fingerprints import KEY, fingerprints
+from chassis.config.settings_fingerprints import KEY, fingerprints
+from chassis.db import startup_log
 from chassis.relay.settings import RelaySettings
 from services.identity.limits import store
 from services.identity.limits.domain import SIGN_IN_ACCOUNT
@@ -122,7 +122,7 @@ def test_a_changed_setting_is_told_by_its_name_alone(run, servers, monkeypatch):
     monkeypatch.setenv("ONEHALL_HISTORY_MONTHS", "31")
     after = fingerprints(RelaySettings, key_name)
     for commit, settings in (("1a2b3c", before), ("1a2b3c", before), ("4d5e6f", after), ("4d5e6f", after)):
-        starts.save(url, process, commit, settings, key_name)
+        startup_log.save(url, process, commit, settings, key_name)
     _, out, _ = run("changes", "--since", "5m", "--json")
     told = {line["kind"]: line["says"] for line in json.loads(out)["lines"] if line.get("name") == process}
     assert told == {"commit": "from 1a2b3c to 4d5e6f", "settings": "ONEHALL_HISTORY_MONTHS"}

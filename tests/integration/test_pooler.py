@@ -12,8 +12,8 @@ import psycopg2
 import pytest
 from sqlalchemy import text
 
-from chassis.database import Database
-from chassis.postgres import connect
+from chassis.db.database import Database
+from chassis.db.postgres import connect
 from tests import debian_servers
 from tests.debian_servers import free_port
 

@@ -10,10 +10,10 @@ import pytest
 from sqlalchemy import Integer, bindparam, literal_column, select, text
 from sqlalchemy.exc import DataError, NotSupportedError
 
-from chassis import prepared
-from chassis.database import Database
-from chassis.prepared import Prepared, Together
-from chassis.transactions import LightCursor
+from chassis.db import prepared_statements
+from chassis.db.database import Database
+from chassis.db.pipelining import LightCursor
+from chassis.db.prepared_statements import Prepared, Together
 from contracts.errors import ServiceUnavailable
 from onehall.local.platform import Platform
 from tests.statements import counting
@@ -47,7 +47,7 @@ def test_a_statement_is_prepared_once_for_each_connection(database: Database) ->
 
 
 def test_behind_a_pooler_nothing_is_prepared(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(prepared, "is_direct", lambda _: False)
+    monkeypatch.setattr(prepared_statements, "is_direct", lambda _: False)
     with counting(database) as statements, database.transaction() as session:
         assert WORDS.execute(session, {"first": "a", "second": "'%s"}).scalar_one() == "a'%sa"
     assert [each.split()[0] for each in statements] == ["SELECT"]

@@ -12,8 +12,9 @@ import pytest
 from pydantic import SecretStr
 from sqlalchemy import text
 
-from chassis import context, schedule
-from chassis.service import ANONYMOUS
+from chassis.db import scheduled_events
+from chassis.runtime.service import ANONYMOUS
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating import queries
@@ -48,7 +49,7 @@ class City:
 
     def rate(self, case, sequence=CLOSED, score=4, actor=None, **more):
         """Rate a case anonymously. Return the words in the rating, and the answer that its author gets."""
-        context.enter(None, None)
+        request_context.enter(None, None)
         words = f"words-{uuid.uuid4()}"
         return words, case.rate(sequence, score, actor, comment=words, is_anonymous=True, **more)
 
@@ -100,7 +101,7 @@ class City:
 
         with self.database.transaction() as session:
             last = session.execute(text("SELECT coalesce(max(id), 0) FROM outbox")).scalar_one()
-        schedule.run_due(self.database, "rating", asking_again.ASK, tell, now)
+        scheduled_events.run_due(self.database, "rating", asking_again.ASK, tell, now)
         with self.database.transaction() as session:
             found = "SELECT CAST(body AS jsonb) -> 'data' ->> 'account' FROM outbox WHERE id > :last"
             return list(session.execute(text(found), {"last": last}).scalars())
@@ -121,7 +122,7 @@ def city(rating_database):
 def test_no_row_names_a_person_and_the_rating(city, sequence, score):
     (case, *_) = city.cases
     words, _ = city.rate(case, sequence, score)
-    person = (case.number, case.citizen.subject, context.correlation_id.get())
+    person = (case.number, case.citizen.subject, request_context.correlation_id.get())
 
     def joining():
         (rating,) = {re.search(r"[0-9a-f]{32}", row)[0] for _, row in city.rows() if words in row and "{" in row}

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import text
 
 import services.rating
-from chassis.service import ANONYMOUS
+from chassis.runtime.service import ANONYMOUS
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import NotFound

@@ -11,7 +11,7 @@ from itertools import count
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
@@ -142,7 +142,7 @@ def wait(rating_database):
         def remind(session, due):
             closings.remind_to_rate(rating_transaction(session, now=NOW + time), due)
 
-        while schedule.run_due(rating_database, "rating", closings.REMINDER, remind, NOW + time):
+        while scheduled_events.run_due(rating_database, "rating", closings.REMINDER, remind, NOW + time):
             pass
 
     return wait

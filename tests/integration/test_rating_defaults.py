@@ -9,7 +9,7 @@ import pytest
 from pydantic import ValidationError
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from services.rating import defaults
 from services.rating.encounters.closings import REMINDER
 from services.rating.figures.queries import get_figures
@@ -48,7 +48,7 @@ class City:
             if due.key == case.number:
                 defaults.count_unrated(rating_transaction(session, now=case.now, **RULE), due)
 
-        schedule.run_due(self.database, "rating", defaults.DEFAULT, count, case.now)
+        scheduled_events.run_due(self.database, "rating", defaults.DEFAULT, count, case.now)
 
     def counted(self):
         """Return the public figures of each region after the next night: how many cases count by default, how many have
@@ -119,7 +119,7 @@ def test_a_case_that_was_reopened_satisfies_nobody_until_it_is_decided_again(cit
     city.pass_days(case, DAYS)
     assert city.counted()[WITH_RULE][0] == 0
     with city.database.transaction() as session:
-        assert schedule.time_of(session, REMINDER, case.number) is None
+        assert scheduled_events.time_of(session, REMINDER, case.number) is None
     city.hear(case, CLOSED + 2)
     city.pass_days(case, DAYS)
     assert city.counted()[WITH_RULE][0] == 1

@@ -10,7 +10,7 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from chassis.service import ANONYMOUS
+from chassis.runtime.service import ANONYMOUS
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted, RatingStands

@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.rating.matters import commands, queries, staff, store
@@ -79,7 +79,7 @@ def pass_time(rating_database):
             if due.key == matter.id:
                 commands.reach_limit(rating_transaction(session, now=until), due)
 
-        schedule.run_due(rating_database, "rating", commands.limit_of(matter.kind), reach, until)
+        scheduled_events.run_due(rating_database, "rating", commands.limit_of(matter.kind), reach, until)
         with rating_database.transaction() as session:
             return store.load(session, matter.id).due_stage
 

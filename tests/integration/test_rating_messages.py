@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import masking, staff_posts
+from chassis.domain import masking, staff_posts
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import (

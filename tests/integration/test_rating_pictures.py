@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.service import ANONYMOUS
+from chassis.runtime.service import ANONYMOUS
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.rating.encounters import answers

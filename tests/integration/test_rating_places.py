@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import context
-from chassis.service import ANONYMOUS
+from chassis.runtime.service import ANONYMOUS
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted
 from services.rating.encounters import answers, bursts, places, queries
@@ -151,9 +151,9 @@ def test_a_burst_from_one_browser_or_window_is_marked(within, rating_database):
 @pytest.fixture
 def in_hall():
     """Let all calls come from the one network address of a hall."""
-    token = context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
+    token = request_context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
     yield
-    context.address.reset(token)
+    request_context.address.reset(token)
 
 
 def bursts_of(within, place):

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis.calendars import published
+from chassis.domain.calendars import published
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.rating.rectifications import commands, queries

@@ -7,8 +7,8 @@ from itertools import product
 import pytest
 from sqlalchemy import text
 
-from chassis import places as known_places
-from chassis.areas import in_area
+from chassis.domain import places as known_places
+from chassis.domain.region_filter import in_area
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of, is_competent

@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.masking import Masked
+from chassis.domain.masking import Masked
 from contracts.errors import ServiceUnavailable
 from services.rating.saying import queries, working
 from tests.rating_transactions import rating_transaction

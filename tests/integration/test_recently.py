@@ -10,8 +10,8 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 
-from chassis import recently
-from chassis.database import Database, Session
+from chassis.db import deduplication
+from chassis.db.database import Database, Session
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 WINDOW = timedelta(minutes=10)
@@ -19,12 +19,12 @@ WINDOW = timedelta(minutes=10)
 
 @pytest.fixture
 def key() -> bytes:
-    return recently.key_of("test", str(uuid.uuid4()))
+    return deduplication.key_of("test", str(uuid.uuid4()))
 
 
 def claim(database: Database, key: bytes, now: datetime = NOW) -> bool:
     with database.transaction() as session:
-        return bool(recently.claim(session, [key], WINDOW, now))
+        return bool(deduplication.claim(session, [key], WINDOW, now))
 
 
 def fail_at_commit(session: Session) -> None:
@@ -35,7 +35,7 @@ def fail_at_commit(session: Session) -> None:
 
 def test_what_a_failed_commit_has_claimed_is_free(cases_database: Database, key: bytes) -> None:
     with pytest.raises(IntegrityError), cases_database.transaction() as session:  # noqa: PT012 it fails at its end
-        assert recently.claim(session, [key], WINDOW, NOW)
+        assert deduplication.claim(session, [key], WINDOW, NOW)
         fail_at_commit(session)
     assert claim(cases_database, key)
     assert not claim(cases_database, key)
@@ -45,7 +45,7 @@ def test_what_was_claimed_after_a_savepoint_is_free_when_it_is_rolled_back(
     cases_database: Database, key: bytes
 ) -> None:
     with cases_database.transaction() as session, session.begin_nested() as savepoint:
-        assert recently.claim(session, [key], WINDOW, NOW)
+        assert deduplication.claim(session, [key], WINDOW, NOW)
         savepoint.rollback()
     assert claim(cases_database, key)
 

@@ -8,7 +8,7 @@ import psycopg2
 import pytest
 from psycopg2.errors import ReadOnlySqlTransaction
 
-from chassis import outbox
+from chassis.messaging import outbox
 from chassis.relay.store import OutboxStore
 from contracts import topology
 from contracts.actors import SYSTEM

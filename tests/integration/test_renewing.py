@@ -9,8 +9,8 @@ from contextlib import ExitStack
 import pytest
 from sqlalchemy import event, text
 
-from chassis import renewing
-from chassis.database import Database
+from chassis.db import pool_failover
+from chassis.db.database import Database
 from contracts.errors import ServiceUnavailable
 from onehall.local.platform import Platform
 from tests.processes import wait_until
@@ -22,7 +22,7 @@ CONNECTIONS = 4
 @pytest.fixture(autouse=True)
 def no_regular_check(monkeypatch: pytest.MonkeyPatch) -> None:
     """A connection is also checked once a minute, for the time. The pool must recover without that."""
-    monkeypatch.setattr(renewing.clock, "is_old", lambda: False)
+    monkeypatch.setattr(pool_failover.clock, "is_old", lambda: False)
 
 
 @pytest.fixture
@@ -85,7 +85,7 @@ def test_a_server_that_is_read_only_with_its_open_sessions_is_written_to_afterwa
 
 
 def test_a_database_that_stays_read_only_is_read_over_few_connections(database, url, monkeypatch):
-    monkeypatch.setattr(renewing, "APART_SECONDS", 600)
+    monkeypatch.setattr(pool_failover, "APART_SECONDS", 600)
     opened: list[object] = []
     event.listen(database._engine, "connect", lambda connection, _: opened.append(connection))
     with new_sessions_read_only(url):
@@ -97,7 +97,7 @@ def test_a_database_that_stays_read_only_is_read_over_few_connections(database, 
 
 def test_only_a_new_connection_is_asked_while_all_can_write(database, monkeypatch):
     asked: list[object] = []
-    monkeypatch.setattr(renewing, "is_read_only", lambda connection: asked.append(connection))
+    monkeypatch.setattr(pool_failover, "is_read_only", lambda connection: asked.append(connection))
     for _ in range(10):
         read(database)
     assert len(asked) == 1

@@ -8,10 +8,10 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 from sqlalchemy import text
 
-from chassis import broker
-from chassis.dead_letters import DeadLetters, Filter
+from chassis.messaging import broker_topology
+from chassis.messaging.dead_letters import DeadLetters, Filter
 from chassis.migrate import migrate
-from chassis.relay.management import Management
+from chassis.relay.management_api import Management
 from chassis.relay.replayer import BATCH, NEAR
 from contracts import topology
 from contracts.filters import EventFilter
@@ -135,7 +135,9 @@ def test_an_ended_subscription_leaves_no_queue(relay, subscription):
     wait_until("it is there", subscription.is_there)
     subscription.end()
     wait_until("it is gone", lambda: not subscription.is_there())
-    wait_until("so are its dead letters", lambda: not broker.exists(subscription.connection, subscription.queue.dead))
+    wait_until(
+        "so are its dead letters", lambda: not broker_topology.exists(subscription.connection, subscription.queue.dead)
+    )
 
 
 @pytest.mark.slow
@@ -145,7 +147,9 @@ def test_dead_letters_of_a_lost_queue_are_heard_again(relay, subscription):
     wait_until("it is refused", subscription.refuse)
     subscription.connection.channel().queue_delete(subscription.queue.dead)
     wait_until("it is heard again", lambda: dead in subscription.take())
-    wait_until("its place is there again", lambda: broker.exists(subscription.connection, subscription.queue.dead))
+    wait_until(
+        "its place is there again", lambda: broker_topology.exists(subscription.connection, subscription.queue.dead)
+    )
 
 
 def is_known(database, last):
@@ -160,13 +164,15 @@ def is_known(database, last):
 def test_a_lost_queue_of_a_service_is_made_again_whole(relay, amqp_uri, subscription):
     lost = topology.service_queue("rating", "cases")
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
-        wait_until("it is there", lambda: broker.exists(connection, lost.name))
+        wait_until("it is there", lambda: broker_topology.exists(connection, lost.name))
         filed = subscription.file(3)
         wait_until("they are published", lambda: len(subscription.positions()) == 3)
         channel = connection.channel()
         for name in lost.parts:
             channel.queue_delete(name)
-        wait_until("all of it is there again", lambda: all(broker.exists(connection, name) for name in lost.parts))
+        wait_until(
+            "all of it is there again", lambda: all(broker_topology.exists(connection, name) for name in lost.parts)
+        )
         heard = set()
         wait_until("nothing is lost", lambda: heard.update(ids_in(connection, lost)) or heard >= set(filed))
 
@@ -243,7 +249,7 @@ def test_a_dead_letter_that_was_put_back_is_heard_though_only_its_queue_is_lost(
 def test_a_service_hears_again_what_had_to_wait_for_a_dead_letter(fast_relay, cases_database, subscription):
     """A service keeps the later events of the case, and puts them back into the queue when the first one is handled."""
     queue = topology.service_queue("rating", "cases")
-    wait_until("it is there", lambda: broker.exists(subscription.connection, queue.name))
+    wait_until("it is there", lambda: broker_topology.exists(subscription.connection, queue.name))
     first, second = subscription.file_both()
     heard = set()
     wait_until("both wait", lambda: len(subscription.positions()) == 2)
@@ -348,10 +354,10 @@ def test_a_service_hears_the_first_events_of_a_new_type_that_a_former_relay_has_
 
 def test_a_binding_that_fails_is_told_however_many_follow_it(subscription):
     channel = subscription.connection.channel()
-    broker.declare_exchange(channel, "cases")
+    broker_topology.declare_exchange(channel, "cases")
     nowhere = topology.subscription_queue(subscription.department, "nowhere", ("a.b", "a.c", "a.d"))
     with pytest.raises(ChannelClosedByBroker):
-        broker.bind(channel, nowhere)
+        broker_topology.bind(channel, nowhere)
 
 
 # Long histories come last, because every queue that is restored after them gets all of it
@@ -436,6 +442,6 @@ def test_a_queue_of_450_patterns_hears_exactly_its_events(relay, servers, subscr
     subscription.begin(0)
     wait_until("it is live", subscription.is_live)
     with closing(Management(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], amqp_uri)) as management:
-        assert broker.bindings(subscription.queue) <= management.look().bindings
+        assert broker_topology.bindings(subscription.queue) <= management.look().bindings
     filed += subscription.file(20)
     wait_until("all is heard", lambda: subscription.take() == filed)

@@ -9,9 +9,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from chassis import replays
+from chassis.messaging import replays
 from chassis.relay import replay_store
-from chassis.relay.former_filters import FormerFilters
+from chassis.relay.filter_history import FormerFilters
 from chassis.relay.replay_store import SPAN, ReplayStore, heard_by
 from contracts import topology
 from contracts.filters import MOST_PATTERNS, TYPES, EventFilter, matches

@@ -12,7 +12,7 @@ import pytest
 from pypdf import PdfReader
 from sqlalchemy import text
 
-from chassis import outside
+from chassis.observability import dependency_health
 from contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
 from gateway.files.receiving import part_with
 from gateway.files.store import FileStore
@@ -205,7 +205,7 @@ def test_a_service_that_is_busy_is_asked_again_ever_more_rarely_and_at_least_dai
     assert pauses[: len(growing)] == sorted(growing)
     assert pauses[0] < 6
     assert 86_000 < pauses[-1] <= max(pauses) < 86_500
-    assert outside.seen()[outside.SEALS].fault == "status-503"
+    assert dependency_health.seen()[dependency_health.SEALS].fault == "status-503"
 
     city.service.mood = ""
     city.seal()
@@ -224,7 +224,7 @@ def test_a_service_that_does_not_answer_in_time_is_asked_again(city, monkeypatch
     number = city.approve()
     city.later = SOON
     city.seal(Late())
-    assert outside.seen()[outside.SEALS].fault == "timeout"
+    assert dependency_health.seen()[dependency_health.SEALS].fault == "timeout"
     monkeypatch.undo()
     city.later += timedelta(seconds=10)
     city.seal()

@@ -8,7 +8,7 @@ from contextlib import closing
 import pika
 import pytest
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts import topology
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, result_of
@@ -19,7 +19,7 @@ from tests.processes import SLOW, running, wait_until
 @pytest.fixture(scope="module")
 def rating(servers, amqp_uri):
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
-        broker.declare(connection.channel(), [topology.service_queue("rating", "cases")])
+        broker_topology.declare(connection.channel(), [topology.service_queue("rating", "cases")])
     port = str(servers.ports["rating"])
     with running(["tests.integration.failing_rating"], servers.environment, ONEHALL_HTTP_PORT=port) as process:
         # otherwise the first call would have to outlast the start

@@ -12,9 +12,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis import context, metrics, outbox, schedule
-from chassis.database import Database, Session
-from chassis.schedule import BATCH, RETRY_DELAYS, Due
+from chassis.db import scheduled_events
+from chassis.db.database import Database, Session
+from chassis.db.scheduled_events import BATCH, RETRY_DELAYS, Due
+from chassis.messaging import outbox
+from chassis.observability import metrics
+from chassis.util import request_context
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.errors import ServiceUnavailable
@@ -44,7 +47,7 @@ def name() -> str:
 def ask(rating_database: Database, name: str) -> Callable[..., None]:
     def ask(key: str, due_at: datetime = NOW) -> None:
         with rating_database.transaction() as session:
-            schedule.at(session, due_at, name, key, {"key": key})
+            scheduled_events.at(session, due_at, name, key, {"key": key})
 
     return ask
 
@@ -67,7 +70,10 @@ def keys(count: int) -> list[str]:
 def test_it_happens_once_and_not_before_its_time(rating_database, name, ask):
     [key] = keys(1)
     ask(key, NOW + timedelta(days=7))
-    run = [schedule.run_due(rating_database, "rating", name, tell, NOW + timedelta(days=days)) for days in (6, 7, 8)]
+    run = [
+        scheduled_events.run_due(rating_database, "rating", name, tell, NOW + timedelta(days=days))
+        for days in (6, 7, 8)
+    ]
     assert run == [0, 1, 0]
     assert [envelope.subject for envelope in told(rating_database, key)] == [key]
 
@@ -78,7 +84,8 @@ def test_ten_workers_in_two_replicas_run_each_once(replicas, name, ask):
         ask(key)
     with ThreadPoolExecutor(10) as pool:
         for each in [
-            pool.submit(schedule.run_due, replicas[number % 2], "rating", name, tell, NOW) for number in range(10)
+            pool.submit(scheduled_events.run_due, replicas[number % 2], "rating", name, tell, NOW)
+            for number in range(10)
         ]:
             each.result()
     assert sorted(envelope.subject for envelope in told(replicas[0], *asked)) == sorted(asked)
@@ -88,28 +95,28 @@ def test_asked_for_again_it_moves_and_stays_one(rating_database, name, ask):
     [key] = keys(1)
     ask(key, NOW)
     ask(key, NOW + timedelta(hours=1))
-    assert schedule.run_due(rating_database, "rating", name, tell, NOW) == 0
-    assert schedule.run_due(rating_database, "rating", name, tell, NOW + timedelta(hours=1)) == 1
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 0
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW + timedelta(hours=1)) == 1
 
 
 def test_what_was_cancelled_does_not_happen(rating_database, name, ask):
     [key] = keys(1)
     ask(key)
     with rating_database.transaction() as session:
-        assert schedule.cancel(session, name, key)
-        assert not schedule.cancel(session, name, key)
-    assert schedule.run_due(rating_database, "rating", name, tell, NOW) == 0
+        assert scheduled_events.cancel(session, name, key)
+        assert not scheduled_events.cancel(session, name, key)
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 0
 
 
 def test_a_need_falls_with_the_transaction_that_made_it(rating_database, name):
     def fail() -> None:
         with rating_database.transaction() as session:
-            schedule.at(session, NOW, name, "a", {})
+            scheduled_events.at(session, NOW, name, "a", {})
             raise ZeroDivisionError
 
     with pytest.raises(ZeroDivisionError):
         fail()
-    assert schedule.run_due(rating_database, "rating", name, tell, NOW) == 0
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 0
 
 
 def test_one_that_fails_is_undone_and_tried_again_with_growing_delay_and_holds_nobody_up(rating_database, name, ask):
@@ -122,7 +129,7 @@ def test_one_that_fails_is_undone_and_tried_again_with_growing_delay_and_holds_n
         if due.key == bad:
             raise ZeroDivisionError
 
-    assert schedule.run_due(rating_database, "rating", name, handle, NOW) == 2
+    assert scheduled_events.run_due(rating_database, "rating", name, handle, NOW) == 2
     assert [envelope.subject for envelope in told(rating_database, bad, good)] == [good]
     assert metrics.schedule_failing.labels("rating", name)._value.get() == 1
     assert metrics.scheduled.labels("rating", name, "failed")._value.get() == 1
@@ -130,12 +137,12 @@ def test_one_that_fails_is_undone_and_tried_again_with_growing_delay_and_holds_n
     at = NOW
     for delay in RETRY_DELAYS:
         early, at = at + timedelta(seconds=delay - 1), at + timedelta(seconds=delay)
-        assert schedule.run_due(rating_database, "rating", name, handle, early) == 0
-        assert schedule.run_due(rating_database, "rating", name, handle, at) == 1
+        assert scheduled_events.run_due(rating_database, "rating", name, handle, early) == 0
+        assert scheduled_events.run_due(rating_database, "rating", name, handle, at) == 1
     assert metrics.schedule_oldest_seconds.labels("rating", name)._value.get() == (at - NOW).total_seconds() + 1
 
     later = at + timedelta(seconds=RETRY_DELAYS[-1])
-    assert schedule.run_due(rating_database, "rating", name, tell, later) == 1
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, later) == 1
     assert [envelope.subject for envelope in told(rating_database, bad)] == [bad]
     assert metrics.schedule_failing.labels("rating", name)._value.get() == 0
 
@@ -143,8 +150,8 @@ def test_one_that_fails_is_undone_and_tried_again_with_growing_delay_and_holds_n
 def test_one_go_has_an_end(rating_database, name, ask):
     for key in keys(BATCH + 1):
         ask(key)
-    assert schedule.run_due(rating_database, "rating", name, tell, NOW) == BATCH
-    assert schedule.run_due(rating_database, "rating", name, tell, NOW) == 1
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == BATCH
+    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 1
 
 
 def test_a_replica_that_dies_in_the_middle_leaves_it_to_another(replicas, name, ask):
@@ -156,9 +163,9 @@ def test_a_replica_that_dies_in_the_middle_leaves_it_to_another(replicas, name, 
         session.execute(text("SELECT pg_terminate_backend(pg_backend_pid())"))
 
     with pytest.raises(ServiceUnavailable):
-        schedule.run_due(replicas[0], "rating", name, die, NOW)
+        scheduled_events.run_due(replicas[0], "rating", name, die, NOW)
     assert told(replicas[1], key) == []
-    assert schedule.run_due(replicas[1], "rating", name, tell, NOW) == 1
+    assert scheduled_events.run_due(replicas[1], "rating", name, tell, NOW) == 1
     assert len(told(replicas[1], key)) == 1
 
 
@@ -174,10 +181,10 @@ def test_who_cancels_what_is_running_waits_for_it(replicas, name, ask):
 
     def cancel() -> bool:
         with replicas[1].transaction() as session:
-            return schedule.cancel(session, name, key)
+            return scheduled_events.cancel(session, name, key)
 
     with ThreadPoolExecutor(2) as pool:
-        run = pool.submit(schedule.run_due, replicas[0], "rating", name, handle, NOW)
+        run = pool.submit(scheduled_events.run_due, replicas[0], "rating", name, handle, NOW)
         running.wait(SLOW)
         cancelled = pool.submit(cancel)
         wait_until("it waits for the row", lambda: waits_for_a_lock(replicas[0]))
@@ -193,10 +200,10 @@ def waits_for_a_lock(database: Database) -> bool:
 
 def test_it_goes_on_in_the_trace_in_which_it_was_asked_for(rating_database, name, ask):
     [key] = keys(1)
-    context.enter("the-request", TRACE)
+    request_context.enter("the-request", TRACE)
     ask(key)
-    context.enter("another-request", None)
-    schedule.run_due(rating_database, "rating", name, tell, NOW)
+    request_context.enter("another-request", None)
+    scheduled_events.run_due(rating_database, "rating", name, tell, NOW)
     [envelope] = told(rating_database, key)
     assert envelope.correlationid == "the-request"
     assert envelope.traceparent.split("-")[1] == TRACE.split("-")[1]
@@ -207,7 +214,7 @@ def test_a_running_service_is_woken_when_the_time_has_come(servers, rating_datab
     """The timer of this service never runs by itself, so only the poll of the schedule can have woken it."""
     [key] = keys(1)
     with rating_database.transaction() as session:
-        schedule.at(session, NOW, closings.REMINDER, key, {})
+        scheduled_events.at(session, NOW, closings.REMINDER, key, {})
 
     def is_done() -> bool:
         with rating_database.transaction() as session:

@@ -10,9 +10,9 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select, text, update
 
-from chassis.resealing import SealedColumn, reseal
-from chassis.sealing import Seal, SealedOtherwise
-from chassis.webhooks.secrets import PURPOSE
+from chassis.crypto.encryption import Seal, SealedOtherwise
+from chassis.db.key_rotation import SealedColumn, reseal
+from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import sealed_columns as of_cases
 from services.cases import seals
 from services.cases.attachments import store as attachments

@@ -7,7 +7,7 @@ import pika
 import pytest
 from sqlalchemy import text
 
-from chassis import queue_requests
+from chassis.messaging import queue_requests
 from contracts.dead_letters import id_in
 from contracts.envelope import REPLAY_HEADER, Envelope
 from contracts.events import CaseAccepted

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 import pika
 import pytest
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from contracts import topology
 from contracts.envelope import Envelope
 from contracts.events import CaseClosed
@@ -79,7 +79,7 @@ def test_a_service_takes_no_other_one_beside_it(servers, amqp_uri, deliver, tmp_
     queue = topology.service_queue("rating", "cases")
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         channel = connection.channel()
-        broker.declare(channel, [queue])
+        broker_topology.declare(channel, [queue])
         channel.queue_purge(queue.name)
         for _ in range(5):
             data = CaseClosed(uuid.uuid4().hex, "residence-permit", "civil-affairs", "511602", "-", "who", "approved")

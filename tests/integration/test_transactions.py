@@ -10,10 +10,10 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError, IntegrityError
 
-from chassis.database import Database
-from chassis.postgres import listen
-from chassis.prepared import Prepared
-from chassis.transactions import with_next
+from chassis.db.database import Database
+from chassis.db.pipelining import with_next
+from chassis.db.postgres import listen
+from chassis.db.prepared_statements import Prepared
 from contracts.errors import ServiceUnavailable
 from onehall.local.platform import Platform
 from tests import lasting_writes

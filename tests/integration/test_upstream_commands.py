@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from chassis import outside
+from chassis.observability import dependency_health
 from cli import logins
 from cli.sights import Sight
 from services.identity.accounts.roles import Post
@@ -97,13 +97,17 @@ def test_removing_a_login_revokes_its_roles(provider, command, flags, verb, post
 
 def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch):
     monkeypatch.setattr(logins, "identity_database", lambda: provider.driver.database)
-    parts = (outside.upstream(provider.name), outside.office(provider.name), outside.BROKER)
+    parts = (
+        dependency_health.upstream(provider.name),
+        dependency_health.office(provider.name),
+        dependency_health.BROKER,
+    )
 
     def reported(**later: float) -> set[str]:
         at = provider.driver.now + timedelta(**later)
         return set(logins.read().without_removed({part: [Sight("logout-identity", "away", at, at)] for part in parts}))
 
     assert reported(seconds=1) == set(parts)
-    assert reported(seconds=-1) == {outside.BROKER}, "that was another login with this name"
+    assert reported(seconds=-1) == {dependency_health.BROKER}, "that was another login with this name"
     command("upstream", "remove", provider.name, "--yes")
-    assert reported(seconds=1) == {outside.BROKER}
+    assert reported(seconds=1) == {dependency_health.BROKER}

@@ -13,8 +13,9 @@ from urllib.parse import parse_qs, urlsplit
 import httpx2
 import pytest
 
-from chassis import clock, context, outside
-from chassis.direct_calls import PATH
+from chassis.observability import dependency_health
+from chassis.runtime.rpc_over_http import PATH
+from chassis.util import clock, request_context
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.identity.limits.domain import SIGN_IN_ADDRESS
@@ -127,7 +128,7 @@ def test_each_fault_is_told_apart_and_no_ticket_is_logged(process, login, caplog
     login.answers[path] = answer
     assert come_back(process, state, "secret-code") == {"outcome": outcome}
     assert "secret-code" not in caplog.text
-    sight = outside.seen()[outside.upstream("login")]
+    sight = dependency_health.seen()[dependency_health.upstream("login")]
     assert (sight.fault or "").partition(" ")[0] == ("" if outcome == "code-refused" else outcome)
 
 
@@ -136,7 +137,7 @@ def test_an_error_that_a_browser_invents_alarms_nobody(process, login):
     brought = {"state": state, "error": "server_error"}
     answer = process.ask("come_back", "login", brought, locale="en", is_fresh=False, is_known=True)
     assert answer == {"outcome": "away"}
-    assert outside.seen()[outside.upstream("login")].fault is None
+    assert dependency_health.seen()[dependency_health.upstream("login")].fault is None
 
 
 def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, login, monkeypatch):
@@ -144,14 +145,14 @@ def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, log
     now = clock.now()
     monkeypatch.setattr(clock, "now", lambda: now)
     login.answers["/token"] = (400, {"error": "invalid_grant"})
-    address = context.address.set("192.0.2.77")
+    address = request_context.address.set("192.0.2.77")
     try:
         for number in range(SIGN_IN_ADDRESS.burst):
             assert come_back(process, leave(process, login), str(number)) == {"outcome": "code-refused"}
         with pytest.raises(TooManyAttempts):
             come_back(process, leave(process, login))
     finally:
-        context.address.reset(address)
+        request_context.address.reset(address)
 
 
 def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, login, monkeypatch):

@@ -11,7 +11,7 @@ import trustme
 from standardwebhooks import Webhook
 from standardwebhooks.webhooks import WebhookVerificationError
 
-from chassis.webhooks import rules, sender
+from chassis.webhooks import retry_policy, sender
 from tests.endpoints import Answer, listening
 from tests.processes import SLOW, wait_until
 from tests.webhooks import events, new_case
@@ -129,7 +129,7 @@ def test_an_event_is_given_up_after_the_last_attempt_and_its_case_goes_on(dispat
     wait_until("it was tried", lambda: hook.attempts() == [(400, None)])
     hooks.execute(
         "UPDATE webhook_deliveries SET attempts = %s WHERE subscription = %s AND attempts = 1",
-        len(rules.DELAYS),
+        len(retry_policy.DELAYS),
         hook.subscription,
     )
     hook.hurry()
@@ -201,17 +201,17 @@ def test_an_endpoint_that_is_gone_gets_nothing_more_and_nothing_is_lost(dispatch
 def test_an_endpoint_rests_after_failures_and_one_probe_opens_it_again(dispatcher, hooks, endpoint):
     endpoint.answer = lambda _: Answer(503)
     hook = hooks.add(endpoint.url)
-    hook.publish(event for case in (new_case() for _ in range(rules.MOST_FAILURES)) for event in events(case, 1))
+    hook.publish(event for case in (new_case() for _ in range(retry_policy.MOST_FAILURES)) for event in events(case, 1))
     # wait until each event was sent once and answered. A request in progress would count as one more failure below
-    wait_until("it rests", lambda: hook.state() == (rules.MOST_FAILURES, True, False))
+    wait_until("it rests", lambda: hook.state() == (retry_policy.MOST_FAILURES, True, False))
     hook.publish(event for case in (new_case() for _ in range(25)) for event in events(case, 1))
     wait_until("all have arrived", lambda: hook.statuses() == ["pending"] * 30)
     asked = len(endpoint.ids)
-    assert asked == rules.MOST_FAILURES, "other events wait while the endpoint rests"
+    assert asked == retry_policy.MOST_FAILURES, "other events wait while the endpoint rests"
 
     hook.hurry()
     wait_until("one probe", lambda: len(endpoint.ids) == asked + 1)
-    wait_until("it rests for longer", lambda: hook.state() == (rules.MOST_FAILURES + 1, True, False))
+    wait_until("it rests for longer", lambda: hook.state() == (retry_policy.MOST_FAILURES + 1, True, False))
     assert len(endpoint.ids) == asked + 1
     endpoint.answer = lambda _: Answer()
     wait_until("all are delivered", lambda: [hook.hurry(), hook.statuses()][1] == ["delivered"] * 30)
@@ -226,7 +226,7 @@ def test_a_dead_endpoint_delays_nobody_else(dispatcher, hooks, endpoint):
     alive.publish(event for case in (new_case() for _ in range(20)) for event in events(case, 1))
     wait_until("all of the living are delivered", lambda: alive.statuses() == ["delivered"] * 20)
     wait_until("the dead one rests", lambda: dead.state()[1])
-    assert rules.MOST_FAILURES <= len(dead.attempts()) < rules.MOST_FAILURES + 8, (
+    assert retry_policy.MOST_FAILURES <= len(dead.attempts()) < retry_policy.MOST_FAILURES + 8, (
         "other events wait while the endpoint rests"
     )
     assert Counter(dead.attempts()).keys() == {(None, "connection-refused")}

@@ -7,7 +7,7 @@ import httpx2
 import pytest
 from standardwebhooks import Webhook
 
-from chassis import broker
+from chassis.messaging import broker_topology
 from tests.endpoints import Answer
 from tests.processes import SLOW, Failpoint, kill, running, wait_until
 from tests.webhooks import events, new_case
@@ -98,7 +98,7 @@ def test_a_lost_queue_is_read_again_when_it_is_there_again(dispatcher, hooks, en
     hooks.broker.channel().queue_delete(hook.queue.name)
     other.publish(events(new_case(), 1))
     wait_until("others go on", lambda: other.statuses() == ["delivered"])
-    broker.declare_unbound(hooks.broker.channel(), hook.queue)
+    broker_topology.declare_unbound(hooks.broker.channel(), hook.queue)
     hook.publish(events(new_case(), 1))
     wait_until("it is read again", lambda: hook.statuses() == ["delivered", "delivered"])
 

@@ -3,8 +3,8 @@
 import os
 from pathlib import Path
 
-from chassis.settings import Settings
-from chassis.timer import timer
+from chassis.config.settings import Settings
+from chassis.runtime.timer import timer
 
 
 class WokenService:

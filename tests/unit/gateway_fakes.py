@@ -16,7 +16,7 @@ from fastapi import FastAPI
 from joserfc import jwt
 from joserfc.jwk import ECKey, KeySet
 
-from chassis.webhooks.addresses import HostNotFound
+from chassis.webhooks.ssrf_guard import HostNotFound
 from contracts.actors import Actor
 from contracts.files import MAX_BYTES
 from gateway.app import create_app
@@ -174,7 +174,7 @@ def listed(*encounters: dict[str, Any]) -> dict[str, Any]:
 def parameters_of(name: str) -> inspect.Signature:
     """Return the parameters of a method that the gateway may call. The services are loaded here, and not with this
     module: the process that decodes pictures imports it too, and has little memory."""
-    from chassis.rpc import Rpc
+    from chassis.runtime.rpc import Rpc
 
     service, method = name.split(".")
     entrypoints = getattr(import_module(f"services.{service}.service"), f"{service.title()}Service")

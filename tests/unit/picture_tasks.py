@@ -16,7 +16,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
-from chassis import libheif
+from chassis.util import libheif
 from gateway.files import apart
 from tests.support.repository import ROOT
 

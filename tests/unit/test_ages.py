@@ -6,7 +6,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from chassis.working_days import LOCAL, add_months, age_on, birthday
+from chassis.domain.working_days import LOCAL, add_months, age_on, birthday
 from services.cases.conditions.domain import hindrances
 from services.identity.mandates.domain import MAJORITY, majority
 from services.identity.web_sessions.commands import _age

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from chassis.limits import Rule
+from chassis.db.rate_limits import Rule
 from contracts import errors, files, filters
 from gateway import limits, security, server
 from gateway.files import fitting, inspection, multipart, receiving, zips

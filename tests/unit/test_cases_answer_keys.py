@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from joserfc import jwe
 from joserfc.jwk import ECKey
 
-from chassis.sealing import SealedOtherwise
+from chassis.crypto.encryption import SealedOtherwise
 from departments.answers import sealed
 from services.cases.evidence.answer_keys import AnswerKeys
 

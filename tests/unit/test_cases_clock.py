@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from chassis.calendars import Mainland, Override, Published, read_overrides
-from chassis.working_days import LOCAL, WEEKDAYS, add_days, count_days, day_of, end_of
+from chassis.domain.calendars import Mainland, Override, Published, read_overrides
+from chassis.domain.working_days import LOCAL, WEEKDAYS, add_days, count_days, day_of, end_of
 from services.cases.work import clock
 from services.cases.work.acting import begun
 from services.cases.work.case import Case

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis.places import BrokenPlaces
+from chassis.domain.places import BrokenPlaces
 from contracts.actors import Actor
 from contracts.errors import NotFiledHere
 from services.cases import commands, names

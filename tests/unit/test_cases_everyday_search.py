@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from chassis import elsewhere
-from chassis.places import BrokenPlaces
+from chassis.domain import service_referrals
+from chassis.domain.places import BrokenPlaces
 from services.cases.catalogue import files, listing
 from services.cases.catalogue.model import Catalogue, Filter
 from services.cases.catalogue.search import meanings
@@ -17,7 +17,7 @@ TYPED = yaml.safe_load((ROOT / "tests/unit/everyday_queries.yaml").read_text(enc
 NOT_FOUND = set(TYPED.pop("not_found"))
 HONEST = TYPED.pop("honest")
 FOUND = [each for group in TYPED.values() for each in group if each["typed"] not in NOT_FOUND]
-CATALOGUE = Catalogue(files.shipped().all(), elsewhere=elsewhere.read())
+CATALOGUE = Catalogue(files.shipped().all(), elsewhere=service_referrals.read())
 
 
 def search(q, catalogue=CATALOGUE, cursor=None, limit=None):
@@ -107,7 +107,7 @@ def test_a_city_changes_adds_and_leaves_out(tmp_path):
     name = "{zh-Hans: 游泳池, zh-Hant: 游泳池, en: Swimming pool}"
     own = a_file(tmp_path, f'  school: {{phone: "0826-1"}}\n  legal-aid: null\n  pool: {{name: {name}, words: [游泳]}}')
     own.write_text(own.read_text(encoding="utf-8").replace("0826-1", "0826-5550199"), encoding="utf-8")
-    known = {matter.code: matter for matter in elsewhere.read(own)}
+    known = {matter.code: matter for matter in service_referrals.read(own)}
     assert (known["school"].contact.phone, known["school"].name["en"][:6]) == ("0826-5550199", "School")
     assert "legal-aid" not in known
     assert search("哪里可以游泳", Catalogue((), elsewhere=tuple(known.values())))["elsewhere"][0]["code"] == "pool"
@@ -126,4 +126,4 @@ def test_a_city_changes_adds_and_leaves_out(tmp_path):
 )
 def test_what_is_wrong_is_named_at_the_start(tmp_path, text, said):
     with pytest.raises(BrokenPlaces, match=said):
-        elsewhere.read(a_file(tmp_path, text))
+        service_referrals.read(a_file(tmp_path, text))

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis.places import BrokenPlaces
+from chassis.domain.places import BrokenPlaces
 from services.cases.catalogue.files import shipped
 from services.cases.cross_region import places
 from services.cases.cross_region.issuers import issuer_of

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from chassis.working_days import WEEKDAYS
+from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.cases.lists import wanted

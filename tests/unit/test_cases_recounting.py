@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, date, datetime
 
-from chassis.working_days import WEEKDAYS
+from chassis.domain.working_days import WEEKDAYS
 from services.cases.work import clock, passing
 from services.cases.work.acting import begun
 from services.cases.work.case import Case

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from chassis.paging import MAX_LIMIT
+from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput
 from services.cases.catalogue import files, importing, listing
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from chassis.working_days import WEEKDAYS, day_of
+from chassis.domain.working_days import WEEKDAYS, day_of
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.sheets import tables
 from services.cases.taking_over import columns as explained

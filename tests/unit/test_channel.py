@@ -13,8 +13,8 @@ from amqp.exceptions import InternalError
 from kombu import Queue
 from kombu.message import Message
 
-from chassis import channel as channels
-from chassis.channel import ConfirmingChannel, ResilientConsumer
+from chassis.messaging import amqp_channel as channels
+from chassis.messaging.amqp_channel import ConfirmingChannel, ResilientConsumer
 from contracts.topology import DAMAGED_SECONDS
 
 

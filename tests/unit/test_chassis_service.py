@@ -7,9 +7,10 @@ from unittest.mock import MagicMock, Mock
 import pytest
 from sqlalchemy.exc import OperationalError
 
-from chassis import context, inbox
-from chassis.bus import handle_together, on_event
-from chassis.service import _log_call, _outcome
+from chassis.messaging import inbox
+from chassis.runtime.event_handlers import handle_together, on_event
+from chassis.runtime.service import _log_call, _outcome
+from chassis.util import request_context
 from contracts.envelope import Envelope
 from contracts.errors import NotPermitted, ServiceUnavailable
 from contracts.events import CaseSubmitted
@@ -52,7 +53,7 @@ def test_events_of_one_moment_are_logged_each_under_its_own_request(monkeypatch:
 
     class Note(logging.Handler):
         def emit(self, record: logging.LogRecord) -> None:
-            logged.append((record.getMessage(), context.correlation_id.get()))
+            logged.append((record.getMessage(), request_context.correlation_id.get()))
 
     class Notify:
         database = Mock(transaction=MagicMock())
@@ -70,7 +71,7 @@ def test_events_of_one_moment_are_logged_each_under_its_own_request(monkeypatch:
         Envelope(id, 1, datetime.now(UTC), "web", "citizen", submitted, correlationid=f"request-{id}")
         for id in outcomes  # noqa: A001 - the name of the field
     ]
-    log, handler = logging.getLogger("chassis.bus"), Note()
+    log, handler = logging.getLogger("chassis.runtime.event_handlers"), Note()
     log.addHandler(handler)
     monkeypatch.setattr(log, "level", logging.INFO)
     try:

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from chassis.clock import Clock
+from chassis.util.clock import Clock
 from tests.support.repository import ROOT, find_files
 
 NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
@@ -113,7 +113,7 @@ def test_a_small_difference_hinders_nothing() -> None:
     assert world.clock.is_sure()
 
 
-THIS_MACHINE = {"chassis/clock.py", "chassis/statusz.py", "chassis/tables.py"}
+THIS_MACHINE = {"chassis/util/clock.py", "chassis/observability/statusz.py", "chassis/tables.py"}
 """These files ask for what this machine's clock shows, right or wrong."""
 
 

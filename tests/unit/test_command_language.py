@@ -121,7 +121,7 @@ def test_the_next_step_for_a_weak_setting_is_in_the_language_of_the_rest(
 
 
 def test_hardening_says_that_it_does_not_compare_the_secrets_of_processes(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("chassis.hardening.judge", lambda _: {})
+    monkeypatch.setattr("chassis.config.hardening_checks.judge", lambda _: {})
     lines = {found.code: found.in_words() for found in hardening._about_settings([])}
     assert lines["weak-repeated"].state == State.WELL
     assert "different processes are not compared" in lines["weak-repeated"].says

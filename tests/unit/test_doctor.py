@@ -15,10 +15,10 @@ import httpx2
 import pytest
 from psycopg2 import OperationalError
 
-from chassis import outside, statusz
-from chassis.postgres import fault_of
-from chassis.relay.depths import Depths
-from chassis.relay.handled import Waiting
+from chassis.db.postgres import fault_of
+from chassis.observability import dependency_health, statusz
+from chassis.relay.consumer_progress import Waiting
+from chassis.relay.queue_depths import Depths
 from cli import at_once, causes, clocks, databases, doctor, next_steps, processes, queues
 from cli.answers import Line, State, answer
 from cli.doctor import _about_alerts, _about_calendar, _about_disk, _about_processes, _about_proxies, _about_stand_ins
@@ -343,8 +343,8 @@ def faults_with(monkeypatch, parts):
 @pytest.mark.parametrize(
     ("parts", "cause"),
     [
-        ({"broker": outside.BLOCKED, "broker-resources": "memory-alarm"}, "memory-alarm"),
-        ({"broker": outside.BLOCKED}, outside.BLOCKED),
+        ({"broker": dependency_health.BLOCKED, "broker-resources": "memory-alarm"}, "memory-alarm"),
+        ({"broker": dependency_health.BLOCKED}, dependency_health.BLOCKED),
         (
             {"broker": "connection-lost", "broker-management": "ConnectError", "broker-resources": "disk-alarm"},
             "connection-lost",
@@ -378,8 +378,18 @@ def test_what_waits_for_a_lock_or_a_process_is_no_finding_of_its_own():
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant"])
 def test_every_part_has_a_chinese_name(language):
     fixed = [
-        value for name, value in vars(outside).items() if name.isupper() and isinstance(value, str) and name[0] != "_"
+        value
+        for name, value in vars(dependency_health).items()
+        if name.isupper() and isinstance(value, str) and name[0] != "_"
     ]
-    named = [kind("x") for kind in (outside.provider, outside.register, outside.upstream, outside.office)]
-    parts = {*fixed, *named} - {outside.DATABASE, outside.BLOCKED}
+    named = [
+        kind("x")
+        for kind in (
+            dependency_health.provider,
+            dependency_health.register,
+            dependency_health.upstream,
+            dependency_health.office,
+        )
+    ]
+    parts = {*fixed, *named} - {dependency_health.DATABASE, dependency_health.BLOCKED}
     assert [part for part in parts if doctor._about_part(part, []).in_words(language).what.isascii()] == []

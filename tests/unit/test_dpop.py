@@ -10,7 +10,7 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey, OctKey, RSAKey
 
-from chassis.dpop import FUTURE_SECONDS, PAST_SECONDS, ProofRefused, read_proof
+from chassis.crypto.dpop import FUTURE_SECONDS, PAST_SECONDS, ProofRefused, read_proof
 from tests import proofs
 from tests.proofs import make_key
 

@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from chassis import certificates
-from chassis.yaml_files import read_shipped
+from chassis.net import tls_expiry
+from chassis.util.yaml_files import read_shipped
 from cli import endings
 from tests.support.repository import ROOT
 
@@ -18,7 +18,7 @@ def named_by_doctor(monkeypatch: pytest.MonkeyPatch, settings: dict[str, str], e
     def end_of(_: str, port: int) -> datetime:
         return datetime.now(UTC) + timedelta(days=3 if port == ending_port else 300)
 
-    monkeypatch.setattr(certificates, "end_of", end_of)
+    monkeypatch.setattr(tls_expiry, "end_of", end_of)
     for name, value in ({"ONEHALL_BASE_URL": "https://hall.example"} | settings).items():
         monkeypatch.setenv(name, value)
     return [found.values["name"] for found in endings._of_servers()]

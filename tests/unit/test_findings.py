@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis import outside
+from chassis.observability import dependency_health
 from cli import consequences, findings
 from cli.answers import State, answer
 from cli.findings import Finding
@@ -67,7 +67,13 @@ def test_no_words_are_left_over():
 def test_every_process_and_part_says_who_is_hurt_without_it():
     for process in topology.processes():
         assert consequences.without_process(process.name) == f"without.{process.name}"
-    ours = (outside.BROKER, outside.BROKER_MANAGEMENT, outside.BROKER_RESOURCES, outside.FILES, outside.SCANNER)
+    ours = (
+        dependency_health.BROKER,
+        dependency_health.BROKER_MANAGEMENT,
+        dependency_health.BROKER_RESOURCES,
+        dependency_health.FILES,
+        dependency_health.SCANNER,
+    )
     for part in (*ours, "register x", "provider x"):
         assert consequences.without_part(part) in TEXTS
         assert consequences.name_of(part) in TEXTS

@@ -7,7 +7,8 @@ from ipaddress import ip_network
 
 import pytest
 
-from chassis import context, statusz
+from chassis.observability import statusz
+from chassis.util import request_context
 from gateway.callers import FEWEST_REQUESTS, REQUESTS_COUNTED, CallerAddress, caller_address
 from tests.unit.gateway_fakes import FakeRpc, make_door, make_settings
 
@@ -85,7 +86,7 @@ def test_the_address_goes_with_every_call() -> None:
     seen = []
 
     def list_items(*_: object) -> dict[str, object]:
-        seen.append(context.address.get())
+        seen.append(request_context.address.get())
         return {"items": [], "next": None}
 
     make_door(FakeRpc({"cases.list_items": list_items})).get("/api/v1/items")

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from chassis import libheif
+from chassis.util import libheif
 from contracts.files import JPEG, MAX_BYTES
 from gateway.files import apart
 from gateway.files.fitting import fitted

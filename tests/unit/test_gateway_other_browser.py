@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import ActionNotAllowed, SessionEnded
 from gateway.files.receiving import part_name
 from gateway.pages.other_browser import MINUTES

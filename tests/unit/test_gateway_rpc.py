@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from pamqp import commands, frame
 
-from chassis import context
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnavailable
 from gateway.rpc import Call, ConnectionLost, InternalError, Rpc
@@ -147,7 +147,7 @@ async def call_directly(status: int, reply: Any) -> tuple[Any, list[bytes]]:
 
 
 def test_a_call_over_http_carries_its_secret_actor_and_request() -> None:
-    context.enter("request-1", None)
+    request_context.enter("request-1", None)
     result, (request,) = asyncio.run(call_directly(200, DONE))
     head, _, body = request.partition(b"\r\n\r\n")
     sent = json.loads(body)

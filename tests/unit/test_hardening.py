@@ -6,7 +6,8 @@ import json
 
 import pytest
 
-from chassis import hardening, statusz
+from chassis.config import hardening_checks
+from chassis.observability import statusz
 
 SECRET, OTHER = "3f9c" * 8, "77ab" * 8
 WELL = {
@@ -28,8 +29,8 @@ WELL = {
 
 
 def test_a_hardened_process_has_nothing_to_tell() -> None:
-    assert hardening.judge(WELL, "cases") == {}
-    assert hardening.judge(WELL | {"KUBERNETES_SERVICE_HOST": "10.96.0.1"}, "cases") == {}
+    assert hardening_checks.judge(WELL, "cases") == {}
+    assert hardening_checks.judge(WELL | {"KUBERNETES_SERVICE_HOST": "10.96.0.1"}, "cases") == {}
 
 
 @pytest.mark.parametrize(
@@ -75,12 +76,12 @@ def test_a_hardened_process_has_nothing_to_tell() -> None:
     ],
 )
 def test_a_weak_setting_is_named(changed: dict[str, str], rule: str, names: list[str]) -> None:
-    assert hardening.judge(WELL | changed, "cases") == {rule: names}
+    assert hardening_checks.judge(WELL | changed, "cases") == {rule: names}
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost", "[::1]", "rabbitmq"])
 def test_what_stays_on_this_machine_need_not_be_encrypted(host: str) -> None:
-    assert hardening.judge(WELL | {"AMQP_URI": f"amqp://cases:{SECRET}@{host}:5672/"}, "cases") == {}
+    assert hardening_checks.judge(WELL | {"AMQP_URI": f"amqp://cases:{SECRET}@{host}:5672/"}, "cases") == {}
 
 
 def test_a_process_tells_no_value(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -93,4 +94,4 @@ def test_a_process_tells_no_value(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_wrong_addresses_are_left_to_whoever_reads_them() -> None:
     given = {"AMQP_URI": "amqp://[::1", "ONEHALL_TRUSTED_PROXIES": "x", "ONEHALL_STAFF_ROBOTS": "a=https://b.example/1"}
-    assert hardening.judge(WELL | given, "cases").keys() <= {"plain"}
+    assert hardening_checks.judge(WELL | given, "cases").keys() <= {"plain"}

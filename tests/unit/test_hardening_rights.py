@@ -13,7 +13,7 @@ import yaml
 from click.testing import CliRunner
 
 from chassis.broker_definitions import definitions
-from chassis.hardening import BROKER_RIGHTS
+from chassis.config.hardening_checks import BROKER_RIGHTS
 from cli import doctor, hardening, policies
 from cli.answers import State
 from contracts.broker_accounts import NAMES, accounts

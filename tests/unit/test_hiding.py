@@ -5,7 +5,7 @@ import itertools
 
 import pytest
 
-from chassis.hiding import Hiding, Share
+from chassis.domain.small_count_suppression import Hiding, Share
 
 FIVE, EXACT = Hiding(5), Hiding(1)
 

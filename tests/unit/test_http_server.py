@@ -8,11 +8,11 @@ from datetime import date
 import httpx2
 import pytest
 
-from chassis import http
+from chassis.observability import http_server
 
 
 def test_it_answers_until_it_ends_and_leaves_its_port():
-    server = http.serve("127.0.0.1", 0, {"/healthz": http.check(lambda: True)})
+    server = http_server.serve("127.0.0.1", 0, {"/healthz": http_server.check(lambda: True)})
     address = f"http://127.0.0.1:{server.server_port}"
     with httpx2.Client(base_url=address) as client:
         assert client.get("/healthz").json() == {"healthy": True}
@@ -26,10 +26,10 @@ def test_it_answers_until_it_ends_and_leaves_its_port():
     "content", [{"名": ("陈", 1.5, None, True)}, 10**30, {1: "one"}, "half a pair: \ud800"], ids=ascii
 )
 def test_an_answer_reads_as_if_the_standard_library_had_written_it(content):
-    assert json.loads(http.as_json(content)) == json.loads(json.dumps(content))
+    assert json.loads(http_server.as_json(content)) == json.loads(json.dumps(content))
 
 
 @pytest.mark.parametrize("content", [date(2026, 1, 1), make_dataclass("Row", ["secret"])("x"), {"set"}, b"bytes"])
 def test_an_answer_has_only_what_json_has(content):
     with pytest.raises(TypeError):
-        http.as_json({"result": content})
+        http_server.as_json({"result": content})

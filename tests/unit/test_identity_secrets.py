@@ -6,7 +6,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from chassis.sealing import SM4GCM
+from chassis.crypto.encryption import SM4GCM
 from services.identity import passwords, sealing
 from services.identity.sealing import Seal, SealedOtherwise, SealingKeyUnusable
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from chassis.links import linked
+from chassis.util.linkify import linked
 from services.notify.channels.mail_html import render_html
 from services.notify.wording import Text
 from tests.support.gateway.channels import at, session_of

@@ -11,7 +11,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from chassis import context, logs
+from chassis.observability import logs
+from chassis.util import request_context
 
 log = logging.getLogger("services.example")
 
@@ -50,7 +51,7 @@ def stream(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stream]:
 def test_lines_that_belong_together_are_written_at_once_each_with_its_own_ids(stream: Stream) -> None:
     with logs.together():
         for correlation in ("one", "two"):
-            context.enter(correlation, None)
+            request_context.enter(correlation, None)
             log.info("%s is handled", correlation)
         assert stream.written == []
     log.info("later")

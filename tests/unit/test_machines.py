@@ -7,7 +7,7 @@ import re
 import pytest
 from click.testing import CliRunner
 
-from chassis.yaml_files import read_shipped
+from chassis.util.yaml_files import read_shipped
 from cli import machines, sizing
 from cli.machines import Machine, Part
 from tests.support.repository import ROOT

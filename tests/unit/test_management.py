@@ -5,11 +5,11 @@ import base64
 import httpx2
 import pytest
 
-from chassis import management
+from chassis.messaging import management_api
 
 
 def test_the_account_travels_in_a_header_and_stands_in_no_error() -> None:
-    with management.client("http://relay-cases:s%2Fecret@broker.example:15672", 1) as client:
+    with management_api.client("http://relay-cases:s%2Fecret@broker.example:15672", 1) as client:
         request = client.build_request("GET", "/api/queues")
         signed = next(client.auth.sync_auth_flow(request)) if client.auth else request
         refused = httpx2.Response(401, request=signed)
@@ -21,5 +21,5 @@ def test_the_account_travels_in_a_header_and_stands_in_no_error() -> None:
 
 
 def test_an_address_without_an_account_sends_none() -> None:
-    with management.client("http://broker.example:15672", 1) as client:
+    with management_api.client("http://broker.example:15672", 1) as client:
         assert client.auth is None

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from chassis.masking import Masked, find_names, mask
+from chassis.domain.masking import Masked, find_names, mask
 from contracts.errors import ServiceUnavailable
 
 SHOWN = {
@@ -127,7 +127,7 @@ import warnings
 warnings.simplefilter("ignore")
 import eventlet
 eventlet.monkey_patch()
-from chassis.masking import mask
+from chassis.domain.masking import mask
 from contracts.errors import ServiceUnavailable
 
 turns = []

@@ -12,7 +12,7 @@ from collections.abc import Callable
 import pytest
 from opencc import OpenCC
 
-from chassis.masking import mask
+from chassis.domain.masking import mask
 
 NAMES = 5000
 

@@ -15,7 +15,7 @@ MEGABYTES = 1_000_000
 
 LARGE_BLOCKS = """
 import threading
-from chassis.loading import loading
+from chassis.util.startup_tuning import loading
 
 with loading():
     import psutil
@@ -36,14 +36,14 @@ done.wait()
 """
 
 SIGN_INS = """
-from chassis.loading import loading
+from chassis.util.startup_tuning import loading
 
 with loading(keeps_blocks=True):
     import eventlet
     import psutil
 
     eventlet.monkey_patch()
-    from chassis.run import offload
+    from chassis.runtime.run import offload
     from services.identity.passwords import hasher
 
 before = psutil.Process().memory_info().rss

@@ -7,11 +7,11 @@ import asyncio
 
 import pytest
 
-from chassis import outside
+from chassis.observability import dependency_health
 from services.notify.channels.base import Away
 from services.notify.sender import looking
 
-PART = outside.provider("test-mail")
+PART = dependency_health.provider("test-mail")
 
 
 class Server:
@@ -43,6 +43,6 @@ def test_after_a_failure_it_is_looked_at_again_soon(monkeypatch: pytest.MonkeyPa
 
     asyncio.run(play())
     assert server.looks == 3, "a server that works is not checked again so soon"
-    sight = outside.seen()[PART]
+    sight = dependency_health.seen()[PART]
     assert sight is not None
     assert sight.fault is None

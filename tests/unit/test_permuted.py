@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from chassis.permuted import Permutation
+from chassis.crypto.ff1 import Permutation
 
 KEYS = {
     "2B7E151628AED2A6ABF7158809CF4F3C": 2433477484,

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from chassis.placed_actors import PlacedActorProvider
+from chassis.domain.actor_region import PlacedActorProvider
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.regions import is_competent, is_within
 from services.cases.service import CasesService

@@ -6,9 +6,9 @@ import sys
 
 import pytest
 
-from chassis import polling
-from chassis.relay import handled, upkeep
-from chassis.service import Service
+from chassis.relay import consumer_progress, maintenance
+from chassis.runtime.service import Service
+from chassis.util import poll_intervals
 from gateway import sessions
 from services.cases.service import CasesService
 from services.identity.notices import office_times
@@ -22,32 +22,34 @@ def interval_of(method) -> float:
 
 
 def test_the_production_intervals_keep_the_documented_delays():
-    assert polling.scaled(1) == 1
+    assert poll_intervals.scaled(1) == 1
     assert office_times.EVERY.total_seconds() + office_times._LOOK_SECONDS + 30 <= 300, (
         "staff who have left lose access within five minutes, which leaves half a minute for reading the list"
     )
     assert sessions.FRESH_SECONDS <= 30, "an ended session stops at every gateway within half a minute"
     assert live.FRESH_SECONDS <= 30, "a published text is used within half a minute"
-    assert upkeep.QUIET_LOOK_SECONDS <= 30, "an idle relay restores a lost queue within half a minute"
-    assert upkeep.LOOK_SECONDS * handled.QUIET_LOOKS >= 90, "a queue counts as handled after 90 s without an event"
+    assert maintenance.QUIET_LOOK_SECONDS <= 30, "an idle relay restores a lost queue within half a minute"
+    assert maintenance.LOOK_SECONDS * consumer_progress.QUIET_LOOKS >= 90, (
+        "a queue counts as handled after 90 s without an event"
+    )
     assert interval_of(CasesService.count_open_cases) <= 15, "open cases are counted every quarter of a minute"
     assert interval_of(Service.look_what_waits) < buttons.FRESH_SECONDS, "no sign-in has to read the external logins"
 
 
 @pytest.mark.parametrize(("value", "scale"), [("", 1), ("0.1", 0.1), ("1000", 1000)])
 def test_a_local_platform_may_scale_its_intervals(value, scale):
-    assert polling.read_scale({"ONEHALL_ENVIRONMENT": "local", polling.VARIABLE: value}) == scale
+    assert poll_intervals.read_scale({"ONEHALL_ENVIRONMENT": "local", poll_intervals.VARIABLE: value}) == scale
 
 
 @pytest.mark.parametrize("value", ["0", "-1", "fast", "nan", "inf"])
 def test_a_scale_that_is_no_usable_number_is_refused(value):
     with pytest.raises(SystemExit, match="ONEHALL_POLL_SCALE: it must be a number from"):
-        polling.read_scale({"ONEHALL_ENVIRONMENT": "local", polling.VARIABLE: value})
+        poll_intervals.read_scale({"ONEHALL_ENVIRONMENT": "local", poll_intervals.VARIABLE: value})
 
 
 @pytest.mark.slow
 def test_a_process_in_production_does_not_start_with_a_scale():
-    environment = os.environ | {"ONEHALL_ENVIRONMENT": "production", polling.VARIABLE: "0.1"}
+    environment = os.environ | {"ONEHALL_ENVIRONMENT": "production", poll_intervals.VARIABLE: "0.1"}
     command = [sys.executable, "-m", "chassis.relay", "cases"]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 1

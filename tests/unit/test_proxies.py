@@ -11,7 +11,7 @@ from collections.abc import Iterator
 import httpx2
 import pytest
 
-from chassis.proxied import AsyncProxied, Proxied
+from chassis.net.proxy_transport import AsyncProxied, Proxied
 from contracts.proxies import proxy_for
 
 PROXY = "http://proxy.example:3128"

@@ -3,8 +3,8 @@
 import pytest
 import yaml
 
-from chassis import everyday_words as words
-from chassis.everyday_words import sentences_of, topics_in
+from chassis.domain import topic_keywords as words
+from chassis.domain.topic_keywords import sentences_of, topics_in
 from services.cases.catalogue.script import to_simplified, to_traditional
 from services.rating.encounters.reasons import REASONS
 from services.rating.saying.grouping import MESSAGES, RATINGS, Said, Scope, group

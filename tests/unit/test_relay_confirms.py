@@ -4,7 +4,7 @@ earlier."""
 from hypothesis import given
 from hypothesis import strategies as st
 
-from chassis.relay.confirms import Confirms
+from chassis.relay.publisher_confirms import Confirms
 
 
 @given(st.data())

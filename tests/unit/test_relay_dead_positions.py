@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from chassis.relay import dead_positions
-from chassis.relay.dead_positions import READ_SECONDS, DeadPositions
-from chassis.relay.handled import Waiting
+from chassis.relay import dead_letter_positions
+from chassis.relay.consumer_progress import Waiting
+from chassis.relay.dead_letter_positions import READ_SECONDS, DeadPositions
 from contracts import topology
 
 QUEUE = topology.service_queue("rating", "cases")
@@ -41,9 +41,9 @@ class Broker:
 @pytest.fixture
 def broker(monkeypatch: pytest.MonkeyPatch) -> Broker:
     broker = Broker()
-    monkeypatch.setattr(dead_positions, "take", broker.take)
-    monkeypatch.setattr(dead_positions, "time", broker)
-    monkeypatch.setattr(dead_positions, "_read", lambda body: body)
+    monkeypatch.setattr(dead_letter_positions, "take", broker.take)
+    monkeypatch.setattr(dead_letter_positions, "time", broker)
+    monkeypatch.setattr(dead_letter_positions, "_read", lambda body: body)
     return broker
 
 

@@ -3,7 +3,7 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from chassis.relay.handled import LAG_LOOKS, LOOK_SECONDS, QUIET_LOOKS, WORK_SECONDS, Handled, Mark, Waiting
+from chassis.relay.consumer_progress import LAG_LOOKS, LOOK_SECONDS, QUIET_LOOKS, WORK_SECONDS, Handled, Mark, Waiting
 from contracts.topology import ACKNOWLEDGE_SECONDS
 
 NOTHING = Waiting()

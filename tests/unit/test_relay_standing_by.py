@@ -8,7 +8,7 @@ import pytest
 from prometheus_client import REGISTRY
 from pydantic import SecretStr
 
-from chassis import metrics, outside
+from chassis.observability import dependency_health, metrics
 from chassis.relay import main
 from chassis.relay.settings import RelaySettings
 
@@ -17,7 +17,7 @@ def test_a_relay_that_stands_by_shows_no_alarm_of_its_former_term(monkeypatch: p
     """An alarm blocks the leader's connection, which ends its term. `BrokerAlarm` must end with the alarm."""
     for part in ("Management", "Retention"):
         monkeypatch.setattr(main, part, lambda *_: None)
-    monkeypatch.setattr(outside, "_seen", {})
+    monkeypatch.setattr(dependency_health, "_seen", {})
     settings = RelaySettings.model_construct(amqp_uri=SecretStr(""), broker_management_url=SecretStr(""))
     relay = main.Relay("cases", settings, "")
 

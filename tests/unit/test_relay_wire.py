@@ -7,8 +7,8 @@ import pytest
 from pika import frame
 from pika.spec import Basic, BasicProperties
 
-from chassis.relay.messages import Row
-from chassis.relay.wire import Connection
+from chassis.relay.batch_publish import Connection
+from chassis.relay.outbox_rows import Row
 
 MOST = 100
 

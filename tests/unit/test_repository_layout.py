@@ -6,7 +6,7 @@ import ast
 import re
 from collections.abc import Iterator
 
-from chassis.state_folder import CHECKOUT
+from chassis.util.state_folder import CHECKOUT
 from tests.support.repository import ROOT, find_files
 
 IMPORT = re.compile(r"^ *((?:from (?:tests\b|\.)\S* )?import (?:\([^)]*\)|.*))", re.MULTILINE)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from chassis.settings import database_url, load
+from chassis.config.settings import database_url, load
 from gateway.settings import GatewaySettings
 from services.cases.settings import CasesSettings
 from services.notify.channels.approved_templates import by_language

@@ -11,7 +11,7 @@ import pytest
 from click.testing import CliRunner
 
 from bench import costs_file
-from chassis.yaml_files import read_shipped
+from chassis.util.yaml_files import read_shipped
 from cli import sizing
 from cli.sizing import Use, compute
 from contracts import topology

@@ -9,10 +9,10 @@ import httpx2
 import pytest
 from pika.exceptions import AMQPConnectionError
 
-from chassis import statusz
-from chassis.relay.management import Broker, Depth, Management
-from chassis.relay.stuck import BLIND_SECONDS, STUCK_SECONDS, Stuck
-from chassis.relay.watch import Watch
+from chassis.observability import statusz
+from chassis.relay.management_api import Broker, Depth, Management
+from chassis.relay.stuck_queues import BLIND_SECONDS, STUCK_SECONDS, Stuck
+from chassis.relay.topology_repair import Watch
 from contracts import topology
 
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from chassis.timer import Timer
+from chassis.runtime.timer import Timer
 
 
 class Waits:

@@ -6,8 +6,8 @@ import threading
 
 import pytest
 
-from chassis import together
-from chassis.together import Together
+from chassis.util import batching
+from chassis.util.batching import Together
 from tests.processes import wait_until
 
 
@@ -30,14 +30,14 @@ class Worker:
 
 def test_the_first_waits_for_nothing_and_the_next_ones_go_together(monkeypatch: pytest.MonkeyPatch) -> None:
     worker = Worker(most=4)
-    monkeypatch.setattr(together, "TURN_SECONDS", 30)
+    monkeypatch.setattr(batching, "TURN_SECONDS", 30)
     worker.together.add(0)
     wait_until("the first one is handled", lambda: worker.batches)
     for number in range(1, 5):
         worker.together.add(number)
     wait_until("the others are handled", lambda: len(worker.batches) == 2)
     assert worker.batches == [[0], [1, 2, 3, 4]]
-    monkeypatch.setattr(together, "TURN_SECONDS", 0)
+    monkeypatch.setattr(batching, "TURN_SECONDS", 0)
     for number in range(5, 9):
         worker.together.add(number)
     worker.join()
@@ -45,7 +45,7 @@ def test_the_first_waits_for_nothing_and_the_next_ones_go_together(monkeypatch: 
 
 
 def test_after_a_pause_one_is_alone_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(together, "TURN_SECONDS", 0)
+    monkeypatch.setattr(batching, "TURN_SECONDS", 0)
     worker = Worker()
     for number in range(3):
         worker.together.add(number)

@@ -4,7 +4,7 @@ import ssl
 
 import pytest
 
-from chassis.trust import authorities, authorities_for, read_authorities
+from chassis.net.ca_bundle import authorities, authorities_for, read_authorities
 
 
 def test_all_clients_of_a_process_share_what_was_read():

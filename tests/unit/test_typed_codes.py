@@ -2,7 +2,7 @@
 
 import pytest
 
-from chassis import typed_codes
+from chassis.util import readable_codes
 
 CODE = "abcdefghjkmn"
 
@@ -18,13 +18,13 @@ CODE = "abcdefghjkmn"
     ],
 )
 def test_a_code_may_be_copied_with_what_surrounds_it(written):
-    assert typed_codes.read(written) == CODE
+    assert readable_codes.read(written) == CODE
 
 
 def test_a_code_of_another_length_is_not_cut():
-    assert typed_codes.read("abcd-efgh-jkmn-pqrs") == "abcdefghjkmnpqrs"
-    assert typed_codes.read("https://hall.example/verify/abcd-efgh-jkmn-pqrs", 16) == "abcdefghjkmnpqrs"
+    assert readable_codes.read("abcd-efgh-jkmn-pqrs") == "abcdefghjkmnpqrs"
+    assert readable_codes.read("https://hall.example/verify/abcd-efgh-jkmn-pqrs", 16) == "abcdefghjkmnpqrs"
 
 
 def test_of_two_codes_none_is_chosen():
-    assert typed_codes.read("abcd-efgh-jkmn, pqrs-tuvw-xyz2") == "abcdefghjkmnpqrstuvwxyz2"
+    assert readable_codes.read("abcd-efgh-jkmn, pqrs-tuvw-xyz2") == "abcdefghjkmnpqrstuvwxyz2"

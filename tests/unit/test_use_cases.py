@@ -1,4 +1,4 @@
-"""An RPC that only passes a call on to a use case is one line of its service (`chassis.use_cases`)."""
+"""An RPC that only passes a call on to a use case is one line of its service (`chassis.runtime.rpc_shortcuts`)."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from chassis.use_cases import RpcWith
+from chassis.runtime.rpc_shortcuts import RpcWith
 from tests.support.repository import ROOT, find_files
 
 CONTEXTS = ("{opened}", "self._provider({opened})", "self._call()")

@@ -9,7 +9,7 @@ import shutil
 import pytest
 from click.testing import CliRunner
 
-from chassis import statusz
+from chassis.observability import statusz
 from cli.__main__ import onehall
 from contracts.release import COMMIT, UNKNOWN, VERSION, commit
 from departments import __main__ as subscribe

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 import trustme
 
-from chassis.webhooks import addresses
-from chassis.webhooks.addresses import AddressRefused, Endpoint, HostNotFound, UrlRefused
+from chassis.webhooks import ssrf_guard
 from chassis.webhooks.sender import Request, Sender
+from chassis.webhooks.ssrf_guard import AddressRefused, Endpoint, HostNotFound, UrlRefused
 from tests.endpoints import HOST, listening
 
 
@@ -28,7 +28,7 @@ from tests.endpoints import HOST, listening
     ],
 )
 def test_a_url_in_its_parts(url: str, endpoint: Endpoint) -> None:
-    assert addresses.parse(url) == endpoint
+    assert ssrf_guard.parse(url) == endpoint
 
 
 @pytest.mark.parametrize(
@@ -40,9 +40,9 @@ def test_a_url_in_its_parts(url: str, endpoint: Endpoint) -> None:
     ],
 )
 def test_a_local_run_takes_this_machine_without_tls(url: str, endpoint: Endpoint) -> None:
-    assert addresses.parse(url, plain_at_loopback=True) == endpoint
+    assert ssrf_guard.parse(url, plain_at_loopback=True) == endpoint
     with pytest.raises(UrlRefused, match="https"):
-        addresses.parse(url)
+        ssrf_guard.parse(url)
 
 
 @pytest.mark.parametrize(
@@ -58,19 +58,19 @@ def test_a_local_run_takes_this_machine_without_tls(url: str, endpoint: Endpoint
 )
 def test_a_local_run_takes_nothing_else_without_tls(url: str, rule: str) -> None:
     with pytest.raises(UrlRefused) as refused:
-        addresses.parse(url, plain_at_loopback=True)
+        ssrf_guard.parse(url, plain_at_loopback=True)
     assert refused.value.args == (rule,)
 
 
 def test_localhost_is_this_machine_whatever_a_name_server_says(monkeypatch: pytest.MonkeyPatch) -> None:
     elsewhere = [(None, None, None, "", ("1.1.1.1", 9999))]
-    monkeypatch.setattr(addresses.socket, "getaddrinfo", lambda *_, **__: elsewhere)
-    assert asyncio.run(addresses.Resolver()("localhost", 9999)) == ["127.0.0.1", "::1"]
+    monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", lambda *_, **__: elsewhere)
+    assert asyncio.run(ssrf_guard.Resolver()("localhost", 9999)) == ["127.0.0.1", "::1"]
 
 
 def test_the_host_as_the_request_names_it() -> None:
-    assert addresses.parse("https://a.example/").authority == "a.example"
-    assert addresses.parse("https://[2001:4860:4860::8888]:8443/").authority == "[2001:4860:4860::8888]:8443"
+    assert ssrf_guard.parse("https://a.example/").authority == "a.example"
+    assert ssrf_guard.parse("https://[2001:4860:4860::8888]:8443/").authority == "[2001:4860:4860::8888]:8443"
 
 
 @pytest.mark.parametrize(
@@ -108,13 +108,13 @@ def test_the_host_as_the_request_names_it() -> None:
 )
 def test_a_url_that_is_refused(url: str, rule: str) -> None:
     with pytest.raises(UrlRefused) as refused:
-        addresses.parse(url)
+        ssrf_guard.parse(url)
     assert refused.value.args == (rule,)
 
 
 @pytest.mark.parametrize("address", ["1.1.1.1", "192.0.1.1", "2001:4860:4860::8888", "::ffff:1.1.1.1"])
 def test_a_public_address(address: str) -> None:
-    assert addresses.is_allowed(address)
+    assert ssrf_guard.is_allowed(address)
 
 
 @pytest.mark.parametrize(
@@ -162,30 +162,32 @@ def test_a_public_address(address: str) -> None:
     ],
 )
 def test_an_address_that_is_refused(address: str) -> None:
-    assert not addresses.is_allowed(address)
+    assert not ssrf_guard.is_allowed(address)
 
 
 def test_a_network_that_was_opened_and_no_other() -> None:
-    networks = addresses.parse_networks("10.20.0.0/16, fd12::/16")
-    assert all(addresses.is_allowed(each, networks) for each in ("10.20.1.1", "::ffff:10.20.1.1", "fd12::1", "1.1.1.1"))
-    assert not any(addresses.is_allowed(each, networks) for each in ("10.21.1.1", "127.0.0.1", "fd13::1"))
+    networks = ssrf_guard.parse_networks("10.20.0.0/16, fd12::/16")
+    assert all(
+        ssrf_guard.is_allowed(each, networks) for each in ("10.20.1.1", "::ffff:10.20.1.1", "fd12::1", "1.1.1.1")
+    )
+    assert not any(ssrf_guard.is_allowed(each, networks) for each in ("10.21.1.1", "127.0.0.1", "fd13::1"))
 
 
 @pytest.mark.parametrize("text", ["10.0.0.1/8", "allow", "10.0.0.0/33"])
 def test_what_is_no_network_is_an_error(text: str) -> None:
     with pytest.raises(ValueError, match=text):
-        addresses.parse_networks(text)
+        ssrf_guard.parse_networks(text)
 
 
 @pytest.mark.parametrize("host", ["127.1", "0x7f.0.0.1", "2130706433", "0177.0.0.1", "localhost"])
 def test_other_spellings_of_a_private_address_are_looked_up_and_refused(host: str) -> None:
     with pytest.raises(AddressRefused):
-        asyncio.run(addresses.find(host, 443, addresses.Resolver(), ()))
+        asyncio.run(ssrf_guard.find(host, 443, ssrf_guard.Resolver(), ()))
 
 
 def test_a_host_that_is_not_there() -> None:
     with pytest.raises(HostNotFound):
-        asyncio.run(addresses.find("nowhere.invalid", 443, addresses.Resolver(), ()))
+        asyncio.run(ssrf_guard.find("nowhere.invalid", 443, ssrf_guard.Resolver(), ()))
 
 
 def test_one_private_address_among_public_ones_is_refused() -> None:
@@ -193,7 +195,7 @@ def test_one_private_address_among_public_ones_is_refused() -> None:
         return ["1.1.1.1", "10.0.0.1"]
 
     with pytest.raises(AddressRefused):
-        asyncio.run(addresses.find("a.example", 443, resolve, ()))
+        asyncio.run(ssrf_guard.find("a.example", 443, resolve, ()))
 
 
 @pytest.fixture
@@ -223,7 +225,7 @@ def test_the_address_that_was_looked_at_is_the_one_that_is_spoken_to(ca: trustme
     async def send(port: int) -> list[tuple[int | None, str | None]]:
         # there is one look-up for each connection, which then uses this answer. So only the second connection gets the
         # second answer
-        sender = Sender(Rebinding(HOST, "10.9.9.9"), addresses.parse_networks("127.0.0.0/8"), ca_file, 5)
+        sender = Sender(Rebinding(HOST, "10.9.9.9"), ssrf_guard.parse_networks("127.0.0.0/8"), ca_file, 5)
         results = []
         for _ in range(2):
             result = await sender.send(Request(request.url.format(port=port), *_rest(request)))
@@ -242,7 +244,7 @@ def _rest(request: Request) -> tuple[tuple[bytes, ...], str, str, str]:
 
 def test_a_certificate_for_another_host_is_refused(ca: trustme.CA, ca_file: Path) -> None:
     async def send(port: int) -> str | None:
-        sender = Sender(Rebinding(HOST), addresses.parse_networks("127.0.0.0/8"), ca_file, 5)
+        sender = Sender(Rebinding(HOST), ssrf_guard.parse_networks("127.0.0.0/8"), ca_file, 5)
         return (await sender.send(Request(f"https://hook.example:{port}/", (b"k" * 32,), "one", "", "{}"))).error
 
     with listening(ca, "other.example") as endpoint:
@@ -254,7 +256,7 @@ def test_a_proxy_of_the_environment_is_not_used(ca: trustme.CA, ca_file: Path, m
         monkeypatch.setenv(name, "http://127.0.0.1:1")
 
     async def send(port: int) -> int | None:
-        sender = Sender(Rebinding(HOST), addresses.parse_networks("127.0.0.0/8"), ca_file, 5)
+        sender = Sender(Rebinding(HOST), ssrf_guard.parse_networks("127.0.0.0/8"), ca_file, 5)
         result = await sender.send(Request(f"https://hook.example:{port}/", (b"k" * 32,), "one", "", "{}"))
         await sender.close()
         return result.status_code
@@ -271,10 +273,10 @@ def test_a_host_that_takes_long_to_find_holds_nobody_else_up(monkeypatch: pytest
             release.wait(30)
         return [(None, None, None, "", ("1.1.1.1", 443))]
 
-    monkeypatch.setattr(addresses.socket, "getaddrinfo", look_up)
+    monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", look_up)
 
     async def look_both_up() -> list[str]:
-        resolver = addresses.Resolver()
+        resolver = ssrf_guard.Resolver()
         slow = [asyncio.create_task(resolver("slow.example", 443)) for _ in range(8)]
         found = await resolver("quick.example", 443)
         assert not any(task.done() for task in slow)
@@ -294,41 +296,41 @@ def test_slow_hosts_of_one_owner_leave_threads_for_others(monkeypatch: pytest.Mo
             release.wait(30)
         return [(None, None, None, "", ("1.1.1.1", 443))]
 
-    monkeypatch.setattr(addresses.socket, "getaddrinfo", look_up)
-    monkeypatch.setattr(addresses, "_LOOK_UP_SECONDS", 0.05)
+    monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", look_up)
+    monkeypatch.setattr(ssrf_guard, "_LOOK_UP_SECONDS", 0.05)
 
-    async def ask(resolver: addresses.Resolver, owner: str, host: str) -> list[str]:
-        addresses.asking_for.set(owner)
+    async def ask(resolver: ssrf_guard.Resolver, owner: str, host: str) -> list[str]:
+        ssrf_guard.asking_for.set(owner)
         return await resolver(host, 443)
 
     async def look_all_up() -> tuple[int, list[str]]:
-        resolver = addresses.Resolver()
+        resolver = ssrf_guard.Resolver()
         slow = [asyncio.create_task(ask(resolver, "slow", f"{n}.slow.example")) for n in range(20)]
         done, waiting = await asyncio.wait(slow, return_when=asyncio.FIRST_COMPLETED)
         assert all(isinstance(task.exception(), HostNotFound) for task in done)
         # nobody waits for these look-ups any more, but their threads still run. So this owner cannot start more
-        monkeypatch.setattr(addresses, "_LOOK_UP_SECONDS", 30)
+        monkeypatch.setattr(ssrf_guard, "_LOOK_UP_SECONDS", 30)
         found = await asyncio.create_task(ask(resolver, "other", "quick.example"))
         count = len([host for host in asked if host != "quick.example"])
         release.set()
         await asyncio.gather(*waiting, return_exceptions=True)
         return count, found
 
-    assert asyncio.run(look_all_up()) == (addresses._LOOK_UPS_OF_OWNER, ["1.1.1.1"])
+    assert asyncio.run(look_all_up()) == (ssrf_guard._LOOK_UPS_OF_OWNER, ["1.1.1.1"])
     assert len(asked) == 21
 
 
 def test_with_all_threads_taken_nobody_waits_for_one(monkeypatch: pytest.MonkeyPatch) -> None:
     release = threading.Event()
-    monkeypatch.setattr(addresses.socket, "getaddrinfo", lambda *_, **__: release.wait(30) and [])
-    monkeypatch.setattr(addresses, "_LOOK_UPS", 1)
+    monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", lambda *_, **__: release.wait(30) and [])
+    monkeypatch.setattr(ssrf_guard, "_LOOK_UPS", 1)
 
     async def look_two_up() -> None:
-        resolver = addresses.Resolver()
+        resolver = ssrf_guard.Resolver()
         slow = asyncio.create_task(resolver("slow.example", 443))
         await asyncio.sleep(0)
         try:
-            with pytest.raises(addresses.ResolverBusy):
+            with pytest.raises(ssrf_guard.ResolverBusy):
                 await resolver("quick.example", 443)
         finally:
             release.set()

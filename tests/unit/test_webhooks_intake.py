@@ -10,8 +10,8 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 from aiormq.exceptions import ConnectionInternalError
 
-from chassis.webhooks import intake
-from chassis.webhooks.intake import Intake
+from chassis.webhooks import queue_consumer
+from chassis.webhooks.queue_consumer import Intake
 from contracts.topology import DAMAGED_SECONDS
 
 WHOLE, DAMAGED = ("dept.a.whole", "1"), ("dept.a.damaged", "2")
@@ -43,6 +43,6 @@ def test_the_other_queues_are_read_without_a_damaged_one(monkeypatch: pytest.Mon
     # it has been replaced, and enough time has passed
     damaged.clear()
     now = time.monotonic()
-    monkeypatch.setattr(intake.time, "monotonic", lambda: now + DAMAGED_SECONDS)
+    monkeypatch.setattr(queue_consumer.time, "monotonic", lambda: now + DAMAGED_SECONDS)
     asyncio.run(reading._sync(connection))
     assert reading._channels.keys() == {WHOLE, DAMAGED}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from contracts.encodings import decode
 
 TEXT = "name: 市民中心\ncode: 甲\n"

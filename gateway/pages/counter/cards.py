@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from fastapi import Request
 
-from chassis import clock
+from chassis.util import clock
 from contracts import identity_documents, typed
 from contracts.id_numbers import as_typed, is_id_number
 from gateway.sessions import Visitor

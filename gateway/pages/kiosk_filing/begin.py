@@ -10,7 +10,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import StepUpRequired, TooManyDrafts
 from gateway.known_answers import begin_draft, source_of
 from gateway.pages.filing.opened import address_of

@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import Actor, Mandate
 from contracts.errors import ASSIGNMENT, InvalidInput, NotFound, NotPermitted
 from services.cases import draft_access

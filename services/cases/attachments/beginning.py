@@ -9,7 +9,7 @@ from __future__ import annotations
 import uuid
 from typing import Any
 
-from chassis.recently import key_of
+from chassis.db.deduplication import key_of
 from contracts.errors import (
     ActionNotAllowed,
     IdempotencyKeyReused,

@@ -8,8 +8,8 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from chassis import schedule
-from chassis.database import Session
+from chassis.db import scheduled_events
+from chassis.db.database import Session
 from contracts.actors import Actor
 from contracts.errors import (
     ActionNotAllowed,
@@ -94,7 +94,7 @@ def save_part(
     )
     store.save_received(tx.session, attachment, tx.now + CHECK_LEASE if is_complete else None)
     if is_complete and attachment.answers is not None:
-        schedule.at(tx.session, tx.now + domain.FORGOTTEN_AFTER, domain.UNSENT, attachment.number or "", {})
+        scheduled_events.at(tx.session, tx.now + domain.FORGOTTEN_AFTER, domain.UNSENT, attachment.number or "", {})
     if outcome is not None and is_complete:
         attachment = _check(tx, attachment, outcome)
     return to_check_view(attachment, document)

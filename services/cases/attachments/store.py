@@ -13,9 +13,9 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment
 

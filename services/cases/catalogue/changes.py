@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from chassis import outbox
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.events import ItemChanged
 from services.cases.catalogue import store

@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from services.cases.catalogue.script import to_pinyin, to_traditional
 
 _FILE = Path(__file__).parent / "departments.yaml"

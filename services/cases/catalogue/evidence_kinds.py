@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from jsonschema import Draft202012Validator
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from contracts.id_numbers import id_number
 from services.cases import forms
 from services.cases.comparing import Method

@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from services.cases.catalogue.faults import BrokenCatalogue, Fault
 from services.cases.catalogue.model import Catalogue, ServiceItem
 

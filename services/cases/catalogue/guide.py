@@ -11,9 +11,9 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis import clock
-from chassis.database import Database
-from chassis.working_days import day_of
+from chassis.db.database import Database
+from chassis.domain.working_days import day_of
+from chassis.util import clock
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.themes import LIFE_EVENTS, THEMES
 

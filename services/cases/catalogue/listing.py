@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from chassis.elsewhere import Matter
-from chassis.paging import decode, not_ours, page, require_limit
+from chassis.domain.service_referrals import Matter
+from chassis.util.pagination import decode, not_ours, page, require_limit
 from contracts.errors import InvalidInput
 from services.cases.catalogue.model import Catalogue, Filter, Search, ServiceItem
 from services.cases.forms import fault

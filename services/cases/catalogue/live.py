@@ -8,9 +8,9 @@ from collections import OrderedDict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from chassis import clock
-from chassis.database import Database, Session
-from chassis.elsewhere import Matter
+from chassis.db.database import Database, Session
+from chassis.domain.service_referrals import Matter
+from chassis.util import clock
 from contracts.errors import NotFound
 from services.cases.catalogue import files, publishing, store
 from services.cases.catalogue.model import Catalogue, ServiceItem

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 
 _FILE = Path(__file__).parent / "papers.yaml"
 

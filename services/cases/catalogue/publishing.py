@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from services.cases.catalogue import changes, check, store, wording
 from services.cases.catalogue.faults import BrokenCatalogue, Fault
 from services.cases.catalogue.store import Standing

@@ -10,7 +10,7 @@ from typing import Any, cast
 from jsonschema import Draft202012Validator, SchemaError
 from jsonschema.validators import extend
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from contracts.errors import InvalidInput
 from contracts.files import DEFAULT_TYPES, PICTURES
 from contracts.identity_documents import ID_NUMBER, KINDS

@@ -10,7 +10,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.catalogue.result_fields import granted_in
 
 _REVISION = text("SELECT revision FROM catalogue_revision")

@@ -14,7 +14,8 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import select
 
-from chassis import context, queue_requests
+from chassis.messaging import queue_requests
+from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemNotOnline, SubscriptionEnded
@@ -65,7 +66,7 @@ def trigger_event(tx: Transaction, name: str, event_type: str) -> dict[str, Any]
     passes_filter = matches(subscription.queue.patterns, event.routing_key)
     if not has_happened or not passes_filter:
         actor = made_up.role_of(kind)
-        trace = context.traceparent.get(), context.correlation_id.get()
+        trace = request_context.traceparent.get(), request_context.correlation_id.get()
         envelope = Envelope(str(uuid.uuid4()), sequence, tx.now, _APPLICANT.channel, actor, event, *trace)
         queue_requests.send(tx.session, subscription.queue, envelope)
     return {"type": event.type, "subject": event.subject, "case": event.number, "passes_filter": passes_filter}

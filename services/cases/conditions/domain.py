@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis.working_days import add_months, birthday
+from chassis.domain.working_days import add_months, birthday
 
 HOLDS: Final = "holds"
 LACKS: Final = "lacks"

@@ -6,7 +6,7 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Any, Final
 
-from chassis.places import UNKNOWN, Contact, Hall
+from chassis.domain.places import UNKNOWN, Contact, Hall
 from services.cases.cross_region.places import Places
 from services.cases.work.case import Case
 

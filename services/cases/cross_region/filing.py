@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.places import Office
+from chassis.domain.places import Office
 from contracts.errors import Fault, InvalidInput, NotFiledHere
 from contracts.regions import is_within
 from services.cases.catalogue.model import ServiceItem

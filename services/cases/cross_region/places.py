@@ -10,8 +10,8 @@ from typing import Final
 
 from stdnum import numdb
 
-from chassis import places
-from chassis.places import UNKNOWN, Contact, Hall, Office
+from chassis.domain import places
+from chassis.domain.places import UNKNOWN, Contact, Hall, Office
 from contracts.regions import is_within, significant
 from services.cases.catalogue.script import to_traditional
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from chassis import schedule
-from chassis.calendar_revisions import counted, counted_again, last_day
-from chassis.database import Session
-from chassis.schedule import Due
-from chassis.working_days import add_days, day_of, end_of
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain.deadline_recalculation import counted, counted_again, last_day
+from chassis.domain.working_days import add_days, day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import CaseDeclarationChecked, CaseDeclarationOverdue
@@ -40,12 +40,12 @@ def follow(tx: Transaction, item: ServiceItem, case: Case, action: str) -> None:
     """
     if action == "reopen":
         store.drop_check(tx.session, case.number)
-        schedule.cancel(tx.session, LIMIT, case.number)
+        scheduled_events.cancel(tx.session, LIMIT, case.number)
     elif action == "approve" and _rests_on_declarations(tx.session, case):
         today, days = day_of(tx.now), domain.check_days(item.description)
         last = add_days(tx.calendars.of(case.region), today, days)
         store.begin_check(tx.session, case, last)
-        schedule.at(tx.session, end_of(last), LIMIT, case.number, counted(tx.calendars, today, days))
+        scheduled_events.at(tx.session, end_of(last), LIMIT, case.number, counted(tx.calendars, today, days))
 
 
 def count_anew(tx: Transaction, due: Due) -> None:
@@ -60,7 +60,7 @@ def count_anew(tx: Transaction, due: Due) -> None:
         last = last_day(calendar, due.data, check.due_on, today, may_move_back=True)
         store.move_check(tx.session, case.number, last)
         data = counted_again(tx.calendars, calendar, due.data, last, today)
-        schedule.at(tx.session, end_of(last), LIMIT, case.number, data)
+        scheduled_events.at(tx.session, end_of(last), LIMIT, case.number, data)
 
 
 def _rests_on_declarations(session: Session, case: Case) -> bool:
@@ -79,7 +79,7 @@ def record(tx: Transaction, number: str, outcome: object, note: object) -> None:
         require_second_officer(tx, case, UNTRUE)
     end_request(tx, case, (UNTRUE,))
     store.save_check(tx.session, number, str(outcome), tx.actor.hand, tx.now)
-    schedule.cancel(tx.session, LIMIT, number)
+    scheduled_events.cancel(tx.session, LIMIT, number)
     _, result, _ = require_result(tx, number)
     revokes = outcome == domain.UNTRUE and result.is_revocable
     role = replace(tx.actor, roles=(states.OFFICER,))

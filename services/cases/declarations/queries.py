@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from chassis.paging import decode, page, require_limit
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
+from chassis.util.pagination import decode, page, require_limit
 from contracts.regions import area_of
 from services.cases.case_number import is_case_number
 from services.cases.declarations import store

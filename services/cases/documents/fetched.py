@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.evidence import store
 from services.cases.evidence.domain import FETCHED
 from services.cases.evidence.sources import either_way

@@ -8,9 +8,10 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from chassis import outbox, schedule
-from chassis.database import Session
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.messaging import outbox
 from contracts import access
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
@@ -260,7 +261,7 @@ def _look_again(session: Session, draft_id: str, applicant: str, at: datetime) -
     # the time is part of the key, because the row of the running event is deleted after its handler and the new row
     # must stay
     key = f"{draft_id} {at.isoformat()}"
-    schedule.at(session, at, LOOK_AFTER, key, {"draft": draft_id, "applicant": applicant})
+    scheduled_events.at(session, at, LOOK_AFTER, key, {"draft": draft_id, "applicant": applicant})
 
 
 def _require_mine(actor: Actor, draft: Draft) -> None:

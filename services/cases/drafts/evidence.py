@@ -12,7 +12,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
 from services.cases import forms, looks

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.database import Session
-from chassis.rpc import rpc
-from chassis.schedule import Due
-from chassis.timer import on_due
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
 from services.cases.drafts import commands as draft_commands
 from services.cases.drafts import confirming, evidence, filled, handover, renewing

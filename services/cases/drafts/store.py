@@ -10,9 +10,9 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.sealing import Seal
-from chassis.transactions import with_next
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
+from chassis.db.pipelining import with_next
 from services.cases.draft_access import ALONE
 from services.cases.drafts.domain import Draft, Entry
 

@@ -13,7 +13,7 @@ from joserfc import jwe
 from joserfc.errors import JoseError
 from joserfc.jwk import ECKey
 
-from chassis.sealing import SealedOtherwise, derive
+from chassis.crypto.encryption import SealedOtherwise, derive
 
 PURPOSE = "onehall.cases.evidence-answer"
 

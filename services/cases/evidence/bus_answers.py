@@ -12,8 +12,8 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import recently
-from chassis.sealing import SealedOtherwise
+from chassis.crypto.encryption import SealedOtherwise
+from chassis.db import deduplication
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import MAX_TEXT, Envelope
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted, ServiceError
@@ -51,7 +51,8 @@ _REASONS: Final[dict[type[ServiceError], str]] = {
 
 
 def receive_answer(tx: Transaction, answer_keys: AnswerKeys, envelope: Envelope) -> None:
-    """Handle an answer from the bus. The broker has verified that `department` is the sender (`chassis.consumer`)."""
+    """Handle an answer from the bus. The broker has verified that `department` is the sender
+    (`chassis.runtime.consumer`)."""
     told = envelope.data
     assert isinstance(told, EvidenceAnswered)  # noqa: S101 - on_event selects by type
     known = id_in(told.evidence)
@@ -60,10 +61,10 @@ def receive_answer(tx: Transaction, answer_keys: AnswerKeys, envelope: Envelope)
         _pass_over(told)
         return
     evidence = found[0]
-    key = recently.key_of("evidence-answer", told.department, envelope.id)
+    key = deduplication.key_of("evidence-answer", told.department, envelope.id)
     try:
         with tx.session.begin_nested():
-            if recently.claim(tx.session, [key], REMEMBERED, tx.now):
+            if deduplication.claim(tx.session, [key], REMEMBERED, tx.now):
                 said = _opened(answer_keys, evidence, told.sealed)
                 commands.answer(tx.acting_as(_program_of(evidence)), evidence.id, said)
     except NotFound:
@@ -71,7 +72,7 @@ def receive_answer(tx: Transaction, answer_keys: AnswerKeys, envelope: Envelope)
         _pass_over(told)
     except (InvalidInput, ActionNotAllowed, NotPermitted) as refusal:
         metrics.evidence_answers_refused.labels(told.department).inc()
-        if _may_be_told(tx, evidence) and recently.claim(tx.session, [key], REMEMBERED, tx.now):
+        if _may_be_told(tx, evidence) and deduplication.claim(tx.session, [key], REMEMBERED, tx.now):
             _refuse(tx, evidence, envelope.id, refusal)
 
 
@@ -80,8 +81,8 @@ def _may_be_told(tx: Transaction, evidence: Evidence) -> bool:
 
     Each refusal stays in the history forever, so a faulty program gets only some.
     """
-    keys = (recently.key_of("evidence-refusal", evidence.id, str(number)) for number in range(MOST_REFUSALS))
-    return any(recently.claim(tx.session, [key], REMEMBERED, tx.now) for key in keys)
+    keys = (deduplication.key_of("evidence-refusal", evidence.id, str(number)) for number in range(MOST_REFUSALS))
+    return any(deduplication.claim(tx.session, [key], REMEMBERED, tx.now) for key in keys)
 
 
 def _opened(answer_keys: AnswerKeys, evidence: Evidence, sealed: str) -> dict[str, Any]:

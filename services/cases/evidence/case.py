@@ -8,10 +8,11 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from chassis import outbox, schedule
-from chassis.calendar_revisions import counted
-from chassis.database import Session
-from chassis.working_days import add_days, day_of, end_of
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.domain.deadline_recalculation import counted
+from chassis.domain.working_days import add_days, day_of, end_of
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput
 from contracts.events import (
@@ -102,7 +103,7 @@ def tell_request(tx: Transaction, case: Case, asked: Evidence, source: Source, a
     assert asked.due_at is not None  # noqa: S101 - a constraint of the table guarantees it
     tell_source(tx.session, asked, case, EvidenceRequested, actor)
     data = counted(tx.calendars, day_of(asked.asked_at or tx.now), source.answer_days)
-    schedule.at(tx.session, asked.due_at, LIMIT, asked.id, data)
+    scheduled_events.at(tx.session, asked.due_at, LIMIT, asked.id, data)
 
 
 def ask_register(tx: Transaction, asked: Evidence, keys: Mapping[str, str]) -> bool:
@@ -175,12 +176,12 @@ def take_back(tx: Transaction, case: Case, before: Evidence, after: Evidence, ac
     """Tell the source that its answer is no longer wanted, if it was asked for one."""
     if before.status not in domain.WAITING:
         return after
-    schedule.cancel(tx.session, LIMIT, before.id)
+    scheduled_events.cancel(tx.session, LIMIT, before.id)
     if domain.is_shared(before):
         return after
     source_commands.withdraw(tx.session, before.id, tx.now)
     if case.joint:
-        schedule.at(tx.session, tx.now, LEFT, before.id, {})
+        scheduled_events.at(tx.session, tx.now, LEFT, before.id, {})
     told = replace(after, sequence=before.sequence + 1)
     tell_source(tx.session, told, case, EvidenceWithdrawn, actor)
     return told

@@ -14,8 +14,8 @@ from typing import Any, Final
 from sqlalchemy import Column, DateTime, LargeBinary, MetaData, Table, Uuid, insert, select
 from sqlalchemy.dialects.postgresql import JSONB
 
-from chassis.database import Session
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import known_in

@@ -7,11 +7,11 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import schedule
-from chassis.calendar_revisions import counted_again, last_day
-from chassis.database import Session
-from chassis.schedule import Due
-from chassis.working_days import day_of, end_of
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain.deadline_recalculation import counted_again, last_day
+from chassis.domain.working_days import day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput, NotFound
 from contracts.events import CaseEvidenceAnswered, CaseEvidenceOverdue, EvidenceOverdue
@@ -103,7 +103,7 @@ def _take_answer(
 
 def _save_answer(tx: Transaction, evidence: Evidence, content: Content, given: Answer) -> Evidence:
     answered = domain.answered(evidence, given, tx.now)
-    schedule.cancel(tx.session, LIMIT, evidence.id)
+    scheduled_events.cancel(tx.session, LIMIT, evidence.id)
     store.save(tx.session, answered)
     said = replace(content, fields=given.fields, reason=given.reason, is_lost=None)
     store.save_content(tx.session, tx.seals.evidence, evidence.id, said)
@@ -156,7 +156,9 @@ def count_anew(tx: Transaction, due: Due) -> None:
     until = end_of(last)
     store.save(tx.session, replace(evidence, due_at=until))
     source_commands.prolong(tx.session, evidence.id, until)
-    schedule.at(tx.session, until, LIMIT, evidence.id, counted_again(tx.calendars, calendar, due.data, last, today))
+    scheduled_events.at(
+        tx.session, until, LIMIT, evidence.id, counted_again(tx.calendars, calendar, due.data, last, today)
+    )
     give_time(tx, case, replace(evidence, due_at=until))
 
 

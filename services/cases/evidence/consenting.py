@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.catalogue.evidence_kinds import ID_NUMBER, names_holders
 from services.cases.catalogue.model import Catalogue

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNeeded
 from contracts.events import CaseEvidenceUsed, CaseFormCorrected
 from services.cases import forms

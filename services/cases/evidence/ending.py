@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from chassis import clock
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.util import clock
 from services.cases.evidence import store
 from services.cases.sources import commands as source_commands
 

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
-from chassis import clock, paging
+from chassis.util import clock, pagination
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
@@ -135,9 +135,9 @@ def list_requests(tx: Transaction, cursor: str | None, limit: int | None) -> dic
     """List the open requests to the actor's department or organisation, the most urgent first. The list names no
     person."""
     kind, source = _require_source(tx.actor)
-    size = paging.require_limit(limit)
+    size = pagination.require_limit(limit)
     rows = store.list_waiting(tx.session, kind, source, area_of(tx.actor), _place(cursor), size + 1)
-    page = paging.page(rows, size, key=_key, view=lambda each: views.request_view(each, tx.catalogue))
+    page = pagination.page(rows, size, key=_key, view=lambda each: views.request_view(each, tx.catalogue))
     if kind == domain.ORGANISATION:
         agreements = source_store.agreements_of(tx.session, source)
         now = tx.now
@@ -173,11 +173,11 @@ def list_own_evidence(
     """
     if not tx.actor.subject or people.is_program(tx.actor) or tx.actor.mandate is not None:
         raise NotPermitted("list_own_evidence")
-    size = paging.require_limit(limit)
+    size = pagination.require_limit(limit)
     looks.note_own(tx, tx.actor.subject, access.EVIDENCE)
     rows = store.list_of_applicant(tx.session, tx.actor.subject, _place(cursor), size + 1, with_drafts=with_drafts)
     named = list_named(tx, [each.number for each in rows[:size]])
-    return paging.page(
+    return pagination.page(
         rows,
         size,
         key=lambda each: f"{(each.consented_at or tx.now).isoformat()} {each.id}",
@@ -197,7 +197,7 @@ def _key(evidence: Evidence) -> str:
 
 
 def _place(cursor: str | None) -> tuple[datetime, str] | None:
-    key = paging.decode(cursor, _is_key)
+    key = pagination.decode(cursor, _is_key)
     if key is None:
         return None
     at, _, known = key.partition(" ")

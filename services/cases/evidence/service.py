@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis import clock
-from chassis.bus import on_event
-from chassis.database import Session
-from chassis.polling import scaled
-from chassis.rpc import rpc
-from chassis.schedule import Due
-from chassis.timer import on_due, timer
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due, timer
+from chassis.util import clock
+from chassis.util.poll_intervals import scaled
 from contracts.envelope import Envelope
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.evidence import bus_answers, consenting, deciding, metrics, sharing

@@ -11,10 +11,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from chassis import schedule
-from chassis.database import Session
-from chassis.schedule import Due
-from chassis.working_days import day_of
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import day_of
 from contracts.actors import SYSTEM, Actor
 from services.cases import store as cases
 from services.cases.attachments.access import acts_for_whole
@@ -170,7 +170,7 @@ def waiting_with(
     others = others_of(tx, SYSTEM, case, evidence, content, domain.ANSWER)
     if others and answering.allowed_to(tx, evidence) is None:
         # the source may no longer answer for this part, but perhaps for another part, which asks again
-        schedule.at(tx.session, tx.now, LEFT, evidence.id, {})
+        scheduled_events.at(tx.session, tx.now, LEFT, evidence.id, {})
         return []
     allowed = [answering.allowed_to(tx, each) for each, _ in others]
     return [(*other, each) for other, each in zip(others, allowed, strict=True) if each]
@@ -264,4 +264,4 @@ def _wait(session: Session, evidence: Evidence, other: Evidence) -> None:
     """
     store.save(session, evidence)
     if evidence.status == domain.ASKED:
-        schedule.copy(session, LIMIT, other.id, evidence.id)
+        scheduled_events.copy(session, LIMIT, other.id, evidence.id)

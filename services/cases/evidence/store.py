@@ -11,9 +11,9 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.areas import in_area
-from chassis.database import Session
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
 from services.cases.evidence.domain import Content, Evidence
 
 ASKED_ANEW = "asked-anew"

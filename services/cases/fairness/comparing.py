@@ -1,5 +1,5 @@
 """Compares how groups of people fare with the same item. Small counts are hidden, so nobody learns how a few people
-fared (`chassis.hiding`)."""
+fared (`chassis.domain.small_count_suppression`)."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from math import sqrt
 from typing import Any, Final
 
-from chassis.hiding import AT_MOST, Hiding, Share
+from chassis.domain.small_count_suppression import AT_MOST, Hiding, Share
 from contracts.identity_documents import KINDS
 from services.cases.catalogue.model import Catalogue
 from services.cases.fairness.domain import AGES, DAYS, SHARES, Sums, sum_of

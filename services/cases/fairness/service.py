@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.timer import timer
+from chassis.runtime.timer import timer
 from services.cases.base import CasesBase
 from services.cases.fairness import store
 

@@ -15,8 +15,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.working_days import day_of
+from chassis.db.database import Session
+from chassis.domain.working_days import day_of
 from contracts.errors import NotFound
 from contracts.events import CaseApproved, CaseRefused
 from services.cases.fairness.domain import Sums, groups_of

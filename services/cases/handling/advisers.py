@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Final
 
-from chassis.prepared import Prepared
+from chassis.db.prepared_statements import Prepared
 from services.cases.handling.staff import REMEMBERED
 from services.cases.handling.staff_names import in_order
 from services.cases.transaction import Transaction

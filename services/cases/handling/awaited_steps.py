@@ -6,8 +6,9 @@ import uuid
 from datetime import timedelta
 from typing import Final
 
-from chassis import outbox, schedule
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.events import StepDue
 from services.cases import store
@@ -24,7 +25,7 @@ def announce(tx: Transaction, before: Case | None, case: Case, procedure: Proced
     still refuse the case."""
     has_moved = before is None or (before.step, before.status) != (case.step, case.status)
     if has_moved and procedure.awaited(case.step, case.status):
-        schedule.at(tx.session, tx.now, STEP, case.number, {"is_first": True})
+        scheduled_events.at(tx.session, tx.now, STEP, case.number, {"is_first": True})
 
 
 def notify(tx: Transaction, due: Due) -> None:
@@ -34,4 +35,4 @@ def notify(tx: Transaction, due: Due) -> None:
     notice = StepDue(notice=str(uuid.uuid4()), number=case.number, item=case.item, applicant=case.applicant)
     outbox.add(tx.session, notice, sequence=1, actor=SYSTEM)
     if due.data.get("is_first"):
-        schedule.at(tx.session, tx.now + REMINDER_AFTER, STEP, case.number, {})
+        scheduled_events.at(tx.session, tx.now + REMINDER_AFTER, STEP, case.number, {})

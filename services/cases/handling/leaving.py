@@ -10,8 +10,9 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Final
 
-from chassis import schedule, staff_posts
-from chassis.staff_posts import Post
+from chassis.db import scheduled_events
+from chassis.domain import staff_posts
+from chassis.domain.staff_posts import Post
 from contracts.errors import NotPermitted
 from services.cases import store
 from services.cases.transaction import Transaction
@@ -32,12 +33,12 @@ def give_back(tx: Transaction, account: str) -> None:
     to_release = [each for each in store.list_in_hand(tx.session, account) if not _keeps(tx, post, *each)]
     for seen, since in to_release:
         if released == BATCH:
-            schedule.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
+            scheduled_events.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
             return
         # do not wait for the lock: an action that has it also waits for the schedule, so both would wait for each other
         case = store.lock_case_at_once(tx.session, seen.number)
         if case is None:
-            schedule.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
+            scheduled_events.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
         elif case.assignee == account and not _keeps(tx, post, case, since):
             item = tx.item(case.item, case.item_version)
             store.save_change(tx.session, passing.release(case, tx.now, item.procedure))

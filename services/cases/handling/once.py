@@ -6,7 +6,7 @@ import json
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import recently
+from chassis.db import deduplication
 from contracts.errors import IdempotencyKeyReused
 from services.cases import store
 from services.cases.changing import require_case
@@ -28,9 +28,9 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     if key is None:
         return False
     said = json.dumps(request, ensure_ascii=False, sort_keys=True)
-    any_with_key = recently.key_of("once", tx.actor.client, tx.actor.hand, key)
-    this_with_key = recently.key_of("the same", tx.actor.client, tx.actor.hand, key, said)
-    free = recently.claim(tx.session, (any_with_key, this_with_key), KNOWN_FOR, tx.now)
+    any_with_key = deduplication.key_of("once", tx.actor.client, tx.actor.hand, key)
+    this_with_key = deduplication.key_of("the same", tx.actor.client, tx.actor.hand, key, said)
+    free = deduplication.claim(tx.session, (any_with_key, this_with_key), KNOWN_FOR, tx.now)
     if any_with_key in free:
         return False
     if this_with_key in free:

@@ -14,9 +14,9 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.database import after_commit
-from chassis.prepared import Prepared
-from chassis.transactions import with_next
+from chassis.db.database import after_commit
+from chassis.db.pipelining import with_next
+from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of

@@ -1,4 +1,5 @@
-"""The time limits of cases. Each case has one row in `chassis.schedule`, for the next time when something is due."""
+"""The time limits of cases. Each case has one row in `chassis.db.scheduled_events`, for the next time when something is
+due."""
 
 from __future__ import annotations
 
@@ -6,10 +7,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Final, TypedDict
 
-from chassis import schedule
-from chassis.calendar_revisions import is_outdated, marked
-from chassis.calendars import Calendars
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.calendars import Calendars
+from chassis.domain.deadline_recalculation import is_outdated, marked
 from services.cases import store
 from services.cases.changing import lock_or_put_off, lock_with_clock
 from services.cases.handling import work_notices
@@ -41,13 +42,13 @@ def schedule_next(tx: Transaction, case: Case) -> None:
     calendar = tx.calendars.of(case.region)
     moment, last_day = clock.next_moment(case, calendar, tx.rules), clock.last_day_begins(case, calendar, tx.rules)
     if moment is None:
-        schedule.cancel(tx.session, CLOCK, case.number)
+        scheduled_events.cancel(tx.session, CLOCK, case.number)
         return
     if last_day is not None and last_day > tx.now:
         moment = min(moment, last_day)
     # if the case is locked then, the event runs later; it still has to report everything that was due since this moment
     data = marked(tx.calendars, **{_SINCE: moment.isoformat()})
-    schedule.at(tx.session, moment, CLOCK, case.number, data)
+    scheduled_events.at(tx.session, moment, CLOCK, case.number, data)
 
 
 def lock_to_act(tx: Transaction, number: str, versions: Versions) -> tuple[Case, Versions]:

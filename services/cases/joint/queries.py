@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from chassis.paging import decode, page, require_limit
+from chassis.util.pagination import decode, page, require_limit
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted

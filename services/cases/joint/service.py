@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.application import Application
 from services.cases.base import CasesBase, rpc_in_transaction

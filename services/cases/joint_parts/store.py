@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import Actor
 from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.work.case import Case

@@ -8,7 +8,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.events import CaseApproved, CaseNotAccepted, CaseRefused
 from services.cases.work.case import Case
 from services.cases.work.states import NOT_ACCEPTED

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis.paging import decode_moment, page, require_limit
-from chassis.prepared import Prepared
-from chassis.working_days import day_of, start_of
+from chassis.db.prepared_statements import Prepared
+from chassis.domain.working_days import day_of, start_of
+from chassis.util.pagination import decode_moment, page, require_limit
 from contracts.errors import NotPermitted
 from services.cases.case_number import is_case_number
 from services.cases.lists.officers import IS_DONE, WHO_ACTED, require_officers

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.paging import decode, encode, page
+from chassis.util.pagination import decode, encode, page
 from contracts.errors import NotPermitted
 from services.cases.case_number import is_case_number
 from services.cases.catalogue.model import Catalogue

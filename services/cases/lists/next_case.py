@@ -11,8 +11,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
 from contracts.regions import area_of
 from services.cases import store as cases
 from services.cases.case_number import is_case_number

@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import typed
 from services.cases.progress.codes import ProgressKeys
 from services.cases.references import store as references

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.prepared import Prepared
-from chassis.working_days import day_of, start_of
+from chassis.db.prepared_statements import Prepared
+from chassis.domain.working_days import day_of, start_of
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of
 from services.cases.handling.staff import REMEMBERED

@@ -7,8 +7,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.paging import MAX_LIMIT
+from chassis.domain.region_filter import in_area
+from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
 from services.cases import forms

@@ -9,7 +9,7 @@ from datetime import date
 from difflib import get_close_matches
 from typing import Any, Final
 
-from chassis.paging import decode, page, require_limit
+from chassis.util.pagination import decode, page, require_limit
 from contracts import typed
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
 from services.cases import named
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.handling.words import words_of

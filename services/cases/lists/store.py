@@ -15,9 +15,9 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.domain.region_filter import in_area
 from contracts.regions import significant
 from services.cases.lists import turns
 from services.cases.lists.wanted import FILED, TURN, Wanted

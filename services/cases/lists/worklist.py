@@ -8,10 +8,10 @@ from datetime import date
 from functools import cache
 from typing import Any, Final
 
-from chassis.areas import in_area
-from chassis.paging import decode, page, require_limit
-from chassis.prepared import Prepared, Together
-from chassis.working_days import count_days, day_of
+from chassis.db.prepared_statements import Prepared, Together
+from chassis.domain.region_filter import in_area
+from chassis.domain.working_days import count_days, day_of
+from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of

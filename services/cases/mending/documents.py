@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.events import (
     CaseCorrected,
     CaseDeclared,

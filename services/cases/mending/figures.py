@@ -7,9 +7,9 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.history import after
-from chassis.working_days import day_of, start_of
+from chassis.db.database import Session
+from chassis.domain.working_days import day_of, start_of
+from chassis.messaging.event_history import after
 
 SMALLEST: Final = 10
 """The least number of cases that a finding must have."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 from typing import Any, Final
 
-from chassis.history import after
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
+from chassis.messaging.event_history import after
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from contracts.regions import significant

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.timer import timer
+from chassis.runtime.timer import timer
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.mending import counting, queries
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, Final, NamedTuple
 
-from chassis.working_days import WORKING, Calendar, count_days, day_of
+from chassis.domain.working_days import WORKING, Calendar, count_days, day_of
 from contracts.events import (
     CaseAccepted,
     CaseApproved,

@@ -14,7 +14,7 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.attachments.domain import HANDED_IN
 from services.cases.mending.documents import File
 

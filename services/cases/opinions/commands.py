@@ -11,9 +11,10 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis import outbox, schedule
-from chassis.schedule import Due
-from chassis.working_days import add_days, day_of, end_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import add_days, day_of, end_of
+from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import OpinionEnded, OpinionGiven, OpinionMissed, OpinionWanted, WorkNotice
@@ -76,7 +77,7 @@ def ask(tx: Transaction, number: str, to: object, question: object, until: objec
     opinion = Opinion(*about, *party)
     store.add(tx.session, opinion)
     _let_read(tx, case, [*there, opinion])
-    schedule.at(tx.session, end_of(last), DAY, opinion.id, {"number": case.number})
+    scheduled_events.at(tx.session, end_of(last), DAY, opinion.id, {"number": case.number})
     _tell(tx, OpinionWanted, case, opinion.department, opinion.officer)
     return opinion.id
 

@@ -6,8 +6,8 @@ from collections.abc import Collection, Mapping
 from datetime import date, datetime
 from typing import Any
 
-from chassis.paging import decode, page, require_limit
-from chassis.working_days import Calendar, add_days, day_of
+from chassis.domain.working_days import Calendar, add_days, day_of
+from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from contracts.regions import area_of

@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.domain.region_filter import in_area
 from services.cases.opinions.domain import ENDED, Opinion
 from services.cases.store import NOT_OWN
 from services.cases.work.case import Case

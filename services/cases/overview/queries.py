@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.cases import draft_access

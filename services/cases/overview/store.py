@@ -12,8 +12,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.cases.drafts.store import FILED_AS
 from services.cases.named import named
 from services.cases.overview.domain import Taken

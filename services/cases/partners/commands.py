@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.catalogue.model import Catalogue
 from services.cases.partners import domain, store

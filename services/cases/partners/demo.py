@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.partners import store
 from services.cases.partners.domain import FilingAgreement
 

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.partners.domain import FilingAgreement
 
 _COLUMNS: Final = ", ".join(field.name for field in fields(FilingAgreement))

@@ -17,10 +17,10 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Final
 
-from chassis import context, typed_codes
-from chassis.limits import Bucket, Rule, subscriber
-from chassis.permuted import Permutation
-from chassis.sealing import Seal, SealedOtherwise, derive
+from chassis.crypto.encryption import Seal, SealedOtherwise, derive
+from chassis.crypto.ff1 import Permutation
+from chassis.db.rate_limits import Bucket, Rule, subscriber
+from chassis.util import readable_codes, request_context
 from services.cases.case_number import filing_day, is_case_number, numbered, parts_of
 
 PROGRESS_ADDRESS: Final = Rule("progress-address", 60, timedelta(seconds=10))
@@ -37,7 +37,7 @@ LINK_DAYS: Final = 90
 
 _PURPOSE: Final = "onehall.cases.progress"
 _LENGTH: Final = 10
-_RADIX: Final = len(typed_codes.ALPHABET)
+_RADIX: Final = len(readable_codes.ALPHABET)
 
 _FIRST_DAY: Final = date(2020, 1, 1)
 _A_DAY: Final = 10**9
@@ -84,21 +84,21 @@ class ProgressKeys:
         """Return the progress code of a case, as text such as `abcde-fghjk`."""
         place = _place_of(number, renewals)
         if place is None:
-            return typed_codes.shown(_former_code(self._former[0], number, renewals))
-        return typed_codes.shown(_characters(self._permutations[0].apply(place), _LENGTH))
+            return readable_codes.shown(_former_code(self._former[0], number, renewals))
+        return readable_codes.shown(_characters(self._permutations[0].apply(place), _LENGTH))
 
     def is_right(self, number: str, renewals: int, code: str) -> bool:
         """Return whether the code is right, in any spelling. How long the comparison takes says nothing about the
         right code."""
-        given = typed_codes.read(code).encode()
+        given = readable_codes.read(code).encode()
         right = [hmac.compare_digest(given, _former_code(key, number, renewals).encode()) for key in self._former]
         return any((*right, Opened(number, renewals) in self.open_code(code)))
 
     def open_code(self, code: str) -> list[Opened]:
         """Return what a code of ten characters contains, in any spelling. During a key change there are two results,
         because each key reads another case from the same code."""
-        given = typed_codes.read(code, _LENGTH)
-        if len(given) != _LENGTH or not set(given) <= set(typed_codes.ALPHABET):
+        given = readable_codes.read(code, _LENGTH)
+        if len(given) != _LENGTH or not set(given) <= set(readable_codes.ALPHABET):
             return []
         value = _value(given)
         return [_opened(each.undo(value)) for each in self._permutations]
@@ -123,7 +123,7 @@ class ProgressKeys:
         There is one for the case number, if it was given, and one for the caller's address, if the call came through
         the gateway.
         """
-        address = context.address.get()
+        address = request_context.address.get()
         of_address = [self._bucket(PROGRESS_ADDRESS, subscriber(address))] if address else []
         return [*of_address, *([self._bucket(PROGRESS_CASE, number)] if number else [])]
 
@@ -150,7 +150,7 @@ def _former_code(key: bytes, number: str, renewals: int) -> str:
     """Return the code of a case as former releases made it: 59 of the 256 bits of a hash, as characters of the
     alphabet."""
     said = f"{number}\0{renewals}".encode("utf-8", "surrogatepass")
-    return _characters(int.from_bytes(hmac.digest(key, said, "sha256"), "big"), typed_codes.LENGTH)
+    return _characters(int.from_bytes(hmac.digest(key, said, "sha256"), "big"), readable_codes.LENGTH)
 
 
 def _characters(value: int, length: int) -> str:
@@ -158,12 +158,12 @@ def _characters(value: int, length: int) -> str:
     characters = ""
     for _ in range(length):
         value, index = divmod(value, _RADIX)
-        characters += typed_codes.ALPHABET[index]
+        characters += readable_codes.ALPHABET[index]
     return characters
 
 
 def _value(characters: str) -> int:
     value = 0
     for character in reversed(characters):
-        value = value * _RADIX + typed_codes.ALPHABET.index(character)
+        value = value * _RADIX + readable_codes.ALPHABET.index(character)
     return value

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
-from chassis import limits
+from chassis.db import rate_limits
 from contracts import typed
 from contracts.actors import OWN_CLIENTS, Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
@@ -62,18 +62,18 @@ def _find_opened(tx: Transaction, keys: ProgressKeys, opened: Sequence[Opened]) 
 
 
 def _find(
-    tx: Transaction, buckets: list[limits.Bucket], numbers: list[str], is_right: Callable[[str, int], bool]
+    tx: Transaction, buckets: list[rate_limits.Bucket], numbers: list[str], is_right: Callable[[str, int], bool]
 ) -> Case | ServiceError:
     """Return the first case for which `is_right(number, renewals)` is true, or an error if there is none.
 
     Wrong attempts are counted.
     """
-    refused = limits.take(tx.session, buckets, tx.now)
+    refused = rate_limits.take(tx.session, buckets, tx.now)
     if PROGRESS_ADDRESS in refused:
         return _too_many(refused)
     for case, access in store.find(tx.session, numbers):
         if is_right(case.number, access.renewals) and access.is_open:
-            limits.put_back(tx.session, [bucket for bucket in buckets if bucket.rule not in refused])
+            rate_limits.put_back(tx.session, [bucket for bucket in buckets if bucket.rule not in refused])
             return case
     return _too_many(refused) if refused else NotFound("progress")
 
@@ -142,9 +142,9 @@ def _told(tx: Transaction, case: Case | ServiceError) -> dict[str, Any] | Servic
     return progress_view(case, item, case_store.load_history(tx.session, case.number), promised)
 
 
-def _too_many(refused: frozenset[limits.Rule]) -> TooManyAttempts:
+def _too_many(refused: frozenset[rate_limits.Rule]) -> TooManyAttempts:
     for rule in refused:
-        limits.reached.labels(rule.name).inc()
+        rate_limits.reached.labels(rule.name).inc()
     return TooManyAttempts(max(rule.seconds for rule in refused))
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any
 
-from chassis import limits
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.db import rate_limits
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
 from contracts.errors import ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.progress import commands, encounters, queries
@@ -60,7 +60,7 @@ class ProgressEntrypoints(CasesBase):
     @timer(interval=600)
     def forget_full_limits(self) -> None:
         with self.transaction() as tx:
-            limits.remove_full(tx.session, tx.now)
+            rate_limits.remove_full(tx.session, tx.now)
 
     def _with_code(self, tx: Transaction, case: dict[str, Any]) -> dict[str, Any]:
         """Add the progress code to the case if the caller may have it."""

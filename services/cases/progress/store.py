@@ -23,8 +23,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import insert
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.cases.attachments.store import is_unsent
 from services.cases.handling.staff_names import TOLD_APART
 from services.cases.progress.codes import Access

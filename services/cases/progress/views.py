@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis.working_days import Calendar, count_days, day_of
+from chassis.domain.working_days import Calendar, count_days, day_of
 from contracts.correction_reasons import with_reason
 from contracts.encounters import tells_opinion
 from services.cases.catalogue.model import ServiceItem

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, TypedDict
 
-from chassis.looks import Look, Viewer, tell_all
+from chassis.domain.audit_log import Look, Viewer, tell_all
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.reaching import commands, queries
 

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.references.domain import found_by
 
 CERTIFICATE: Final = "certificate"

@@ -21,8 +21,8 @@ from urllib.parse import quote_plus
 
 import httpx2
 
-from chassis.proxied import AsyncProxied
-from chassis.trust import authorities_for
+from chassis.net.ca_bundle import authorities_for
+from chassis.net.proxy_transport import AsyncProxied
 from services.cases import forms
 from services.cases.catalogue.evidence_kinds import Kind
 

@@ -1,4 +1,4 @@
-"""Sends due questions to registers of evidence until it is stopped (`chassis.sending`)."""
+"""Sends due questions to registers of evidence until it is stopped (`chassis.runtime.delivery_worker`)."""
 
 from __future__ import annotations
 
@@ -7,10 +7,11 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
-from chassis import clock, failpoints, outside
-from chassis.database import Database, Session
-from chassis.sealing import Seal
-from chassis.sending import Clock, Sending
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Database, Session
+from chassis.observability import dependency_health
+from chassis.runtime.delivery_worker import Clock, Sending
+from chassis.util import clock, failpoints
 from services.cases.catalogue.evidence_kinds import Kind
 from services.cases.registries import commands
 from services.cases.registries.adapter import Answer, HttpRegistry, NoAnswer, open_registry
@@ -50,19 +51,19 @@ class RegistryAsker(Sending[Asked, Answer | NoAnswer]):
         return message.registry.name
 
     async def send(self, message: Asked) -> Answer | NoAnswer:
-        part = outside.register(message.registry.name)
+        part = dependency_health.register(message.registry.name)
         try:
-            with outside.timed(part, NoAnswer):
+            with dependency_health.timed(part, NoAnswer):
                 question = commands.question_of(message, self._kinds[message.kind])
                 answer = await self._adapter_of(message.registry).look_up(question)
         except NoAnswer as none:
-            outside.fails(part, none.word)
+            dependency_health.fails(part, none.word)
             return none
         except Exception as error:
             # an error in our code for one question must not stop the others; its text may contain what was asked
             log.error("a register could not be asked, because this program has an error: %s", type(error).__name__)  # noqa: TRY400
             return NoAnswer("unexpected")
-        outside.works(part)
+        dependency_health.works(part)
         return answer
 
     def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[Asked]:

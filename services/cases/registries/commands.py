@@ -9,10 +9,10 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis.database import Session
-from chassis.sealing import Seal
-from chassis.webhooks import rules
-from chassis.webhooks.rules import Result as Attempted
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
+from chassis.webhooks import retry_policy
+from chassis.webhooks.retry_policy import Result as Attempted
 from services.cases.catalogue.evidence_kinds import Kind, holders_in
 from services.cases.registries import metrics
 from services.cases.registries.adapter import Answer, NoAnswer, Question, Result
@@ -111,7 +111,7 @@ def _hand_on(session: Session, asked: Asked, answer: Answer, deliver: Deliver, n
 
 
 def _put_off(session: Session, asked: Asked, now: datetime, at_least: float) -> None:
-    pause = rules.delay(min(asked.attempts, len(rules.DELAYS)), random.random())  # noqa: S311 jitter
+    pause = retry_policy.delay(min(asked.attempts, len(retry_policy.DELAYS)), random.random())  # noqa: S311 jitter
     store.put_off(session, asked.id, now + max(pause, timedelta(seconds=at_least)))
 
 

@@ -5,9 +5,12 @@ from __future__ import annotations
 import asyncio
 from functools import partial
 
-from chassis import clock, logs, outside, settings, starts
-from chassis.database import Database, Session
-from chassis.listening import Listener
+from chassis.config import settings
+from chassis.db import startup_log
+from chassis.db.database import Database, Session
+from chassis.db.pg_listener import Listener
+from chassis.observability import dependency_health, logs
+from chassis.util import clock
 from contracts.actors import SYSTEM
 from services.cases.catalogue import kinds
 from services.cases.catalogue.evidence_kinds import Kind, all_kinds
@@ -38,7 +41,7 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
             catalogue.refresh(database)
         return kinds.kind_of(catalogue.current(database), paper)
 
-    outside.expect(*map(outside.register, configuration.secret_of))
+    dependency_health.expect(*map(dependency_health.register, configuration.secret_of))
     asker = RegistryAsker(database, seals.questions, configuration.secret_of, hand_on, kind_of)
     listening = asyncio.create_task(Listener(database.url, "registry_questions", asker.wake).run())
     await asker.serve(configuration.http_host, configuration.http_port)
@@ -49,5 +52,5 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
 def main() -> None:
     logs.configure("registries-cases")
     configuration = settings.load(RegistrySettings)
-    starts.note_start(RegistrySettings, "cases")
+    startup_log.note_start(RegistrySettings, "cases")
     asyncio.run(run(Database(settings.database_url("cases"), _CONNECTIONS), configuration))

@@ -6,7 +6,7 @@ import re
 
 from pydantic import Field, SecretStr, field_validator
 
-from chassis.settings import ProcessSettings, SealingKey
+from chassis.config.settings import ProcessSettings, SealingKey
 
 
 class RegistrySettings(ProcessSettings):

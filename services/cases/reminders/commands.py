@@ -7,9 +7,10 @@ import uuid
 from datetime import date, datetime, timedelta
 from typing import Final
 
-from chassis import outbox, schedule
-from chassis.schedule import Due
-from chassis.working_days import day_of, start_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import day_of, start_of
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from contracts.events import AnswerDue, ApplyNow, AppointmentNear, CertificateEnding, ReminderEvent, ResultWaiting
@@ -76,7 +77,7 @@ def plan_applying(tx: Transaction, item: str, day: object) -> None:
     # replicas of the former release read `since`
     wanted = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
     key = f"{applicant.subject} {offered.code} {day}"
-    schedule.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, wanted)
+    scheduled_events.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, wanted)
 
 
 def remind_to_apply(tx: Transaction, due: Due) -> None:
@@ -162,7 +163,7 @@ def _at(tx: Transaction, name: str, key: str, day: date) -> None:
     """Schedule a reminder. If its time is over already, it is not needed: the person has just been told."""
     moment: datetime = start_of(day) + IN_THE_MORNING
     if moment > tx.now:
-        schedule.at(tx.session, moment, name, key, {})
+        scheduled_events.at(tx.session, moment, name, key, {})
 
 
 def _tell(tx: Transaction, event: type[ReminderEvent], case: Case, until: date | None = None) -> None:

@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 APPLYING: Final = "remind-applying"
 """The name of the scheduled events. Their keys are the account, the item and the day."""

@@ -9,8 +9,8 @@ from datetime import timedelta
 from functools import lru_cache
 from typing import Any, Final
 
-from chassis import clock
-from chassis.database import Database
+from chassis.db.database import Database
+from chassis.util import clock
 from services.cases import store as cases
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import Catalogue, ServiceItem

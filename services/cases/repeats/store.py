@@ -11,8 +11,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.cases import store as cases
 from services.cases.work.case import Case
 from services.cases.work.states import OPEN

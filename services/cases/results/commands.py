@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from chassis import limits
+from chassis.db import rate_limits
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from contracts.events import CaseDelivered, CaseResultRevoked
@@ -48,7 +48,7 @@ def download_result(
     _require_good(result, tx.now)
     if content.is_lost:
         raise ActionNotAllowed("download_result", "lost")
-    refused = limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
+    refused = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
     if refused:
         raise too_many(refused)
     looks.note(tx, case, access.RESULT, purpose)

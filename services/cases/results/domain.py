@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis.working_days import add_months
+from chassis.domain.working_days import add_months
 from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.work.renewal import renewal_time
 

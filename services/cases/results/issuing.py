@@ -8,8 +8,10 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis import outbox, schedule, typed_codes
-from chassis.working_days import day_of, start_of
+from chassis.db import scheduled_events
+from chassis.domain.working_days import day_of, start_of
+from chassis.messaging import outbox
+from chassis.util import readable_codes
 from contracts.errors import Fault, InvalidInput
 from contracts.events import CaseReopened, ResultIssued
 from services.cases import forms
@@ -99,7 +101,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> No
     )
     if is_granted:
         stated = numbering.complete(tx, item, result, stated, said.granted)
-    content = Content(typed_codes.new(store.CODE_LENGTH), stated, said.note)
+    content = Content(readable_codes.new(store.CODE_LENGTH), stated, said.note)
     if result.form == domain.CERTIFICATE and declared.get("replaces_by"):
         result = _insert_in_place(tx, case, result, content, item, said)
     else:
@@ -259,4 +261,4 @@ def plan_reminder(tx: Transaction, result: Result, item: ServiceItem, *, is_rest
         day = max(day, day_of(tx.now) + timedelta(days=1))
     moment: datetime = start_of(day) + IN_THE_MORNING
     if moment > tx.now:
-        schedule.at(tx.session, moment, RENEWAL, result.number, {})
+        scheduled_events.at(tx.session, moment, RENEWAL, result.number, {})

@@ -7,9 +7,9 @@ from collections.abc import Collection
 from datetime import timedelta
 from typing import Final
 
-from chassis import context
-from chassis.limits import Bucket, Rule, reached, subscriber
-from chassis.sealing import derive
+from chassis.crypto.encryption import derive
+from chassis.db.rate_limits import Bucket, Rule, reached, subscriber
+from chassis.util import request_context
 from contracts.errors import TooManyAttempts
 
 VERIFY_ADDRESS: Final = Rule("verify-address", 60, timedelta(seconds=10))
@@ -30,7 +30,7 @@ class ResultKeys:
 
     def of_address(self) -> list[Bucket]:
         """Return the limit for the caller's address, or none if the call did not come through the gateway."""
-        address = context.address.get()
+        address = request_context.address.get()
         return [self._bucket(VERIFY_ADDRESS, subscriber(address))] if address else []
 
     def of_download(self, result: str, hand: str) -> Bucket:

@@ -7,8 +7,8 @@ from typing import Any
 
 from prometheus_client import Gauge
 
-from chassis import statusz
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.observability import statusz
 from services.cases.results import seal_store
 
 REFUSED = "refused_seals"

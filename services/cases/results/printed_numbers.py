@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import typed, typed_forms
 from contracts.id_numbers import id_number
 from services.cases.catalogue.model import ServiceItem

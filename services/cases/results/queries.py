@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis import limits
-from chassis.database import Session
-from chassis.paging import decode, page, require_limit
+from chassis.db import rate_limits
+from chassis.db.database import Session
+from chassis.util.pagination import decode, page, require_limit
 from contracts import access
 from contracts.errors import NotFound, ServiceError
 from services.cases import looks
@@ -170,13 +170,13 @@ def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | 
     The caller raises the error after the commit, because the failed attempt must be counted.
     """
     buckets = keys.of_address()
-    refused = limits.take(tx.session, buckets, tx.now)
+    refused = rate_limits.take(tx.session, buckets, tx.now)
     if refused:
         return too_many(refused)
     found = store.find_by_code(tx.session, tx.seals.results, store.hash_code(str(code)))
     if found is None:
         return NotFound("result")
-    limits.put_back(tx.session, buckets)
+    rate_limits.put_back(tx.session, buckets)
     result, content = found
     item = tx.item(result.item, result.item_version)
     documents = store.list_documents(tx.session, result.id, MOST_SHOWN)

@@ -10,7 +10,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.cases.catalogue.live import VERSIONS
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import UNIQUE, granted_in

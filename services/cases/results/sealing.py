@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import limits
+from chassis.db import rate_limits
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
@@ -100,7 +100,7 @@ def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str
     document = sealed_of(tx, result)
     # a program may ask often until there is a document
     if document is not None:
-        refused = limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
+        refused = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
         if refused:
             raise too_many(refused)
         looks.note(tx, case, access.RESULT, purpose)

@@ -11,9 +11,9 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis import typed_codes
-from chassis.database import Session
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
+from chassis.util import readable_codes
 from services.cases.results.domain import LOST, Content, Result
 from services.cases.results.succession import Held
 
@@ -354,7 +354,7 @@ def hash_code(code: str) -> bytes:
 
     A code is that long because it is valid as long as the printed paper.
     """
-    return hashlib.sha256(typed_codes.read(code, CODE_LENGTH).encode()).digest()
+    return hashlib.sha256(readable_codes.read(code, CODE_LENGTH).encode()).digest()
 
 
 def _opened(row: Sequence[Any], seal: Seal) -> tuple[Result, Content]:

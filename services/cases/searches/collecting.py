@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.masking.numbers import find_numbers, to_narrow
+from chassis.domain.masking.numbers import find_numbers, to_narrow
 
 MOST_CHARACTERS: Final = 40
 """The length of the longest search that is collected. A longer text is a message, not a search."""

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Final
 
-from chassis.everyday_words import known, topics_in
-from chassis.masking import HIDDEN, Masked
+from chassis.domain.masking import HIDDEN, Masked
+from chassis.domain.topic_keywords import known, topics_in
 from services.cases.searches import store
 from services.cases.searches.collecting import Search
 from services.cases.transaction import Open

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from typing import Final
 
-from chassis.masking import Masked, mask
+from chassis.domain.masking import Masked, mask
 from services.cases.searches import store
 from services.cases.searches.collecting import Search
 from services.cases.searches.grouping import group_searches

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from chassis import clock
-from chassis.timer import timer
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
+from chassis.runtime.timer import timer
+from chassis.util import clock
 from services.cases.base import CasesBase
 from services.cases.searches import collecting, store
 from services.cases.searches.masking import mask_searches

@@ -9,8 +9,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.history import after
+from chassis.db.database import Session
+from chassis.messaging.event_history import after
 from services.cases.searches.collecting import Search
 
 LEAST: Final = 5

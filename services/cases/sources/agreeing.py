@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import NotFound
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.kinds import results_in

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 
-from chassis.database import Session
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
 from contracts.errors import NotFound
 from services.cases.catalogue.evidence_kinds import Kind
 from services.cases.sources import domain, store

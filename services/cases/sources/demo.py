@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.sources import store
 from services.cases.sources.agreements import Terms
 from services.cases.sources.domain import Registry

@@ -12,9 +12,9 @@ from typing import Any
 from sqlalchemy import DateTime, Row, any_, bindparam, delete, func, literal, select, text, update
 from sqlalchemy.dialects.postgresql import insert as insert_unless
 
-from chassis.database import Session
-from chassis.sealing import Seal, SealedOtherwise
-from chassis.webhooks.rules import Breaker
+from chassis.crypto.encryption import Seal, SealedOtherwise
+from chassis.db.database import Session
+from chassis.webhooks.retry_policy import Breaker
 from services.cases.sources.agreements import Agreement, Terms
 from services.cases.sources.domain import Asked, Registry
 from services.cases.sources.tables import registries, registry_questions, source_agreements

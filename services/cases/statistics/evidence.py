@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.working_days import start_of
+from chassis.domain.working_days import start_of
 from services.cases.evidence.views import paper_name
 from services.cases.transaction import Transaction
 

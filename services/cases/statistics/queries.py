@@ -6,7 +6,7 @@ from collections import defaultdict
 from datetime import date
 from typing import Any, Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import significant

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from chassis.polling import scaled
-from chassis.timer import timer
+from chassis.runtime.timer import timer
+from chassis.util.poll_intervals import scaled
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.statistics import queries, store
 

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.cases.work.clock import DUE_SOON, OVERDUE
 from services.cases.work.states import OPEN
 

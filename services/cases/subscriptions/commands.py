@@ -9,8 +9,8 @@ from contextlib import suppress
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis import queue_requests, replays
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import queue_requests, replays
 from contracts.actors import Actor
 from contracts.errors import (
     AgreementNeeded,

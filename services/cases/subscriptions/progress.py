@@ -24,7 +24,7 @@ from sqlalchemy import (
     select,
 )
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.dead_letters import DROP, RETRY
 from services.cases.subscriptions.domain import Subscription
 

@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from datetime import UTC, datetime
 from typing import Any
 
-from chassis import replays
-from chassis.database import Session
-from chassis.paging import decode, page, require_limit
+from chassis.db.database import Session
+from chassis.messaging import replays
+from chassis.util.pagination import decode, page, require_limit
 from contracts.errors import NotFound
 from services.cases import draft_access
 from services.cases.subscriptions import domain, progress, store, webhooks

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis import clock
-from chassis.polling import scaled
-from chassis.rpc import rpc
-from chassis.sealing import Seal
-from chassis.timer import timer
-from chassis.webhooks import secrets
+from chassis.crypto.encryption import Seal
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
+from chassis.util import clock
+from chassis.util.poll_intervals import scaled
+from chassis.webhooks import signing_secrets
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.subscriptions import commands, queries, webhooks
 
@@ -61,6 +61,6 @@ class SubscriptionEntrypoints(CasesBase):
 
     def _webhook_seal(self) -> Seal:
         other = self.settings.other_webhook_key
-        return secrets.seal_of(
+        return signing_secrets.seal_of(
             self.settings.webhook_key.get_secret_value(), other.get_secret_value() if other else None
         )

@@ -27,7 +27,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB, distinct_on
 from sqlalchemy.dialects.postgresql import insert as insert_unless
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import topology
 from contracts.filters import EventFilter
 from services.cases.subscriptions.domain import (

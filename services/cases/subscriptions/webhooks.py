@@ -10,10 +10,10 @@ from dataclasses import dataclass
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.sealing import Seal
-from chassis.webhooks import secrets
-from chassis.webhooks.addresses import UrlRefused, parse
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
+from chassis.webhooks import signing_secrets
+from chassis.webhooks.ssrf_guard import UrlRefused, parse
 from contracts.errors import InvalidInput
 
 _ADD = text("INSERT INTO webhooks (subscription, url, secret) VALUES (:subscription, :url, :secret)")
@@ -54,8 +54,8 @@ def prepare(url: str | None, seal: Seal, *, plain_at_loopback: bool) -> NewWebho
     if url is None:
         return None
     require_url(url, plain_at_loopback=plain_at_loopback)
-    secret = secrets.new_secret()
-    return NewWebhook(url, secrets.shown(secret), seal.close(secret))
+    secret = signing_secrets.new_secret()
+    return NewWebhook(url, signing_secrets.shown(secret), seal.close(secret))
 
 
 def require_url(url: str | None, *, plain_at_loopback: bool) -> None:

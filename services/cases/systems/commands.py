@@ -10,8 +10,8 @@ import uuid
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import schedule
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of
@@ -131,11 +131,11 @@ def _move(tx: Transaction, key: str, what: dict[str, Any]) -> dict[str, Any]:
     by = {"subject": tx.actor.subject, "department": tx.actor.department, "region": tx.actor.region}
     following = {"system": system, "items": items, "by": by, "began": began, "is_last": is_last}
     if has_more:
-        schedule.at(tx.session, tx.now, MOVE, key, following | {"after": numbers[-1], "is_left": is_left})
+        scheduled_events.at(tx.session, tx.now, MOVE, key, following | {"after": numbers[-1], "is_left": is_left})
     elif is_left:
-        schedule.at(tx.session, tx.now + _AGAIN, MOVE, key, following)
+        scheduled_events.at(tx.session, tx.now + _AGAIN, MOVE, key, following)
     elif began and not is_last:
-        schedule.at(tx.session, tx.now + _NEWS, MOVE, key, following | {"is_last": True})
+        scheduled_events.at(tx.session, tx.now + _NEWS, MOVE, key, following | {"is_last": True})
     return {"moved": moved, "more": has_more}
 
 

@@ -7,8 +7,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.areas import in_area
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
 from contracts.events import CaseAssigned, CaseReopened
 from services.cases.work.states import OPEN
 

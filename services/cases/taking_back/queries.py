@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.paging import decode_moment, page, require_limit
+from chassis.util.pagination import decode_moment, page, require_limit
 from contracts.errors import NotPermitted
 from contracts.regions import area_of
 from services.cases.case_number import is_case_number

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.handling import staff
 from services.cases.taking_back import commands, queries

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.identity_documents import birth_date, recognized
 from services.cases import forms
 from services.cases.catalogue.cells import plain_code, word

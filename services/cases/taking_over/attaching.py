@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.recently import key_of
+from chassis.db.deduplication import key_of
 from contracts.errors import ActionNotAllowed
 from services.cases import changing
 from services.cases.attachments import domain, store

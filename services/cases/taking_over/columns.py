@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from services.cases.catalogue.cells import word
 from services.cases.taking_over.state_words import STATES, state
 from services.cases.taking_over.tables import ANSWER, KNOWN, STATE

@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from contracts.events import CaseTakenOver

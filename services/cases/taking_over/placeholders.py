@@ -8,7 +8,7 @@ import unicodedata
 from datetime import date
 from typing import Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from services.cases.catalogue.cells import word
 from services.cases.taking_over import state_words, values
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from services.cases.catalogue.cells import ROUNDED, bare_number, plain_code
 from services.cases.taking_over import values
 from services.cases.taking_over.endings import find_end

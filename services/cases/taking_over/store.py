@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import insert, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import SYSTEM_SUBJECT
 from services.cases.store import case_history, cases
 from services.cases.taking_over.taken import Taken

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
-from chassis.working_days import Calendar, add_days, count_days, day_of, end_of, start_of
+from chassis.domain.working_days import Calendar, add_days, count_days, day_of, end_of, start_of
 from contracts import typed
 from contracts.actors import SYSTEM_SUBJECT
 from contracts.events import (

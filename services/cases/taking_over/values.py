@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from datetime import UTC, date, datetime, time, timedelta, timezone
 from typing import Final
 
-from chassis.working_days import LOCAL
+from chassis.domain.working_days import LOCAL
 from contracts import typed
 from contracts.credit_codes import credit_code
 from contracts.identity_documents import recognized

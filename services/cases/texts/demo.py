@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from datetime import datetime
 from pathlib import Path
 
-from chassis import yaml_files
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.util import yaml_files
 from services.cases.texts import store
 from services.cases.texts.content import Content
 

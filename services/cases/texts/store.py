@@ -9,8 +9,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.cases.texts.content import Content
 
 MOST: Final = 200

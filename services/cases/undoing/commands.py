@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from chassis.working_days import add_days, count_days, day_of
+from chassis.domain.working_days import add_days, count_days, day_of
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotPermitted
 from contracts.events import (

@@ -7,8 +7,8 @@ import uuid
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from chassis.sealing import Seal
-from chassis.webhooks import secrets
+from chassis.crypto.encryption import Seal
+from chassis.webhooks import signing_secrets
 from contracts import topology
 from contracts.errors import (
     DeliveryNotFailed,
@@ -37,9 +37,9 @@ def rotate_secret(tx: Transaction, name: str, seal: Seal) -> dict[str, str]:
     Older secrets stop working at once.
     """
     subscription = _require_standing(tx, name)
-    secret, former_until = secrets.new_secret(), tx.now + FORMER_SECRET_LIFE
+    secret, former_until = signing_secrets.new_secret(), tx.now + FORMER_SECRET_LIFE
     store.rotate(tx.session, subscription.id, seal.close(secret), former_until)
-    return {"secret": secrets.shown(secret), "former_until": queries.moment(former_until)}
+    return {"secret": signing_secrets.shown(secret), "former_until": queries.moment(former_until)}
 
 
 def resume_webhook(tx: Transaction, name: str) -> None:

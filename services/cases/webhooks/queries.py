@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any, overload
 
-from chassis.paging import decode, page, require_limit
+from chassis.util.pagination import decode, page, require_limit
 from contracts.errors import InvalidInput, NotFound
 from services.cases.subscriptions import queries as subscriptions
 from services.cases.subscriptions.domain import WEBHOOK, Subscription

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from services.cases.base import rpc_in_transaction
 from services.cases.subscriptions.service import SubscriptionEntrypoints
 from services.cases.webhooks import commands, queries

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 
 @dataclass(frozen=True, slots=True)

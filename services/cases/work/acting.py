@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from chassis.working_days import WEEKDAYS, Calendar
+from chassis.domain.working_days import WEEKDAYS, Calendar
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted

@@ -1,6 +1,6 @@
 """The time limits of a case, in whole days as the law counts them.
 
-`chassis.working_days` says how a period is counted. A case stores how many days are left. While it waits for the
+`chassis.domain.working_days` says how a period is counted. A case stores how many days are left. While it waits for the
 applicant or is suspended, no days are counted. So the remaining working days stay the same, however long the case waits
 and whatever is changed in the meantime.
 
@@ -15,15 +15,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.working_days import (
-    WORKING,
-    Calendar,
-    add_days,
-    count_days,
-    day_of,
-    end_of,
-    start_of,
-)
+from chassis.domain.working_days import WORKING, Calendar, add_days, count_days, day_of, end_of, start_of
 from services.cases.work.case import Case
 from services.cases.work.procedure import Procedure, Step
 from services.cases.work.states import (

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.working_days import add_days, day_of
+from chassis.domain.working_days import add_days, day_of
 from contracts.actors import SYSTEM, Actor
 from services.cases.work import clock, reach, states
 from services.cases.work.allowing import parts_for

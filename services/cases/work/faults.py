@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import datetime, time
 from typing import Final
 
-from chassis.working_days import LOCAL, day_of
+from chassis.domain.working_days import LOCAL, day_of
 from contracts.correction_reasons import OTHER
 from contracts.errors import Fault
 from services.cases.work import states

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from chassis.working_days import WEEKDAYS, Calendar, day_of
+from chassis.domain.working_days import WEEKDAYS, Calendar, day_of
 from contracts.actors import SYSTEM
 from contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
 from services.cases.work import clock, reach

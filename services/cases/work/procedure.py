@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.working_days import WORKING
+from chassis.domain.working_days import WORKING
 from services.cases.work import states
 from services.cases.work.states import ACCEPTED, CLERK, OFFICER, PROVISIONALLY_ACCEPTED, SUBMITTED, SUSPENDED
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.working_days import Calendar, add_days, day_of
+from chassis.domain.working_days import Calendar, add_days, day_of
 from services.cases.work.case import Case
 from services.cases.work.clock import Rules, lapses_at
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.working_days import Calendar, day_of
+from chassis.domain.working_days import Calendar, day_of
 from contracts.actors import SYSTEM
 from contracts.events import CaseOverdue
 from services.cases.work import clock

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis.working_days import Calendar
+from chassis.domain.working_days import Calendar
 from contracts.actors import Actor
 from services.cases.work.case import Case
 from services.cases.work.clock import Rules

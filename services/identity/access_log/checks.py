@@ -12,8 +12,8 @@ from typing import Any
 
 from sqlalchemy import insert, select
 
-from chassis import recently
-from chassis.database import Database, Session
+from chassis.db import deduplication
+from chassis.db.database import Database, Session
 from services.identity import metrics
 from services.identity.access_log import store
 from services.identity.access_log.sealing import EndNotSealed, Report, load_end, verify
@@ -40,7 +40,7 @@ def check_daily(database: Database, seal: Seal, now: datetime) -> Report | None:
             metrics.access_log_broken.set(0 if last.fault is None else 1)
             if now - last.checked_at < EACH:
                 return None
-        if not recently.claim(session, [recently.key_of("access-log-check")], A_WALK, now):
+        if not deduplication.claim(session, [deduplication.key_of("access-log-check")], A_WALK, now):
             return None
     report = verify(database, seal)
     if report.fault is not None:

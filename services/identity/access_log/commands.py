@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from dataclasses import fields
 from datetime import timedelta
 
-from chassis import recently
-from chassis.database import Session
+from chassis.db import deduplication
+from chassis.db.database import Session
 from contracts.envelope import Envelope
 from contracts.events import DataViewed
 from services.identity.access_log import store
@@ -28,7 +28,7 @@ _PARTS = tuple(field.name for field in fields(Look))
 
 def remembered_as(look: Look) -> bytes:
     """Return the key under which the table `recently` remembers that the access log has an entry like this."""
-    return recently.key_of("look", *(getattr(look, part) or "" for part in _PARTS))
+    return deduplication.key_of("look", *(getattr(look, part) or "" for part in _PARTS))
 
 
 def note_look(tx: Transaction, look: Look) -> None:
@@ -39,7 +39,7 @@ def note_looks(tx: Transaction, looks: Sequence[Look], window: timedelta = ONE_L
     """Add an entry to the access log for each of these views of data. If the log got the same entry within the time
     `window`, it gets no second one."""
     by_key = {remembered_as(look): look for look in looks}
-    claimed = recently.claim(tx.session, by_key, window, tx.now)
+    claimed = deduplication.claim(tx.session, by_key, window, tx.now)
     store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, by_key[key]) for key in sorted(claimed)])
 
 

@@ -6,7 +6,7 @@ but does not have the key cannot remove entries and make it look like a regular 
 
 from __future__ import annotations
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.access_log import store
 from services.identity.access_log.domain import Cut
 from services.identity.sealing import Seal, SealedOtherwise

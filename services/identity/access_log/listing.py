@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import select, tuple_
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import access
 from contracts.errors import NotFound
 from services.identity import tables

@@ -10,7 +10,7 @@ from __future__ import annotations
 import logging
 from datetime import datetime
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from services.identity import metrics
 from services.identity.access_log import cuts, store
 from services.identity.access_log.cuts import CutNotSealed

@@ -11,7 +11,7 @@ import json
 import logging
 from dataclasses import dataclass
 
-from chassis.database import Database, Session
+from chassis.db.database import Database, Session
 from services.identity import metrics
 from services.identity.access_log import cuts, store
 from services.identity.access_log.cuts import CutNotSealed

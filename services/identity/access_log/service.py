@@ -3,10 +3,10 @@ and timers add, check and remove entries."""
 
 from __future__ import annotations
 
-from chassis import clock
-from chassis.bus import on_event
-from chassis.database import Session
-from chassis.timer import timer
+from chassis.db.database import Session
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.timer import timer
+from chassis.util import clock
 from contracts.envelope import Envelope
 from services.identity.access_log import checks
 from services.identity.access_log import commands as access_log_commands

@@ -10,7 +10,7 @@ from typing import Any, Literal
 from sqlalchemy import Row, bindparam, delete, func, insert, select, text, tuple_
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables as identity_tables
 from services.identity.access_log.domain import Cut, Entry, Link, Look
 from services.identity.access_log.tables import cuts, entries, head, reports

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from chassis import context, outbox
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import outbox
+from chassis.util import request_context
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import NotPermitted, TooManyAttempts
 from contracts.events import CodeIssued
@@ -91,7 +92,7 @@ def begin_with_code(tx: Transaction, recipient: Recipient, purpose: str, *, aske
 def _series(tx: Transaction, recipient: Recipient, purpose: str, asked_in: str | None) -> str | None:
     """Return the hash that identifies a series of one-time codes: those that one browser has asked for, for the same
     person and purpose. It is None if we do not know the browser."""
-    browser = context.browser.get() or asked_in
+    browser = request_context.browser.get() or asked_in
     person = recipient.named or recipient.subject or recipient.counted_as
     if recipient.is_claim:
         person = recipient.counted_as

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import case, delete, func, insert, or_, select, update
 from sqlalchemy.sql.elements import ColumnElement
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.codes.domain import ANNOUNCEMENT, DAY, MAX_A_DAY_TO_ADDRESS, MAX_ATTEMPTS, RESEND_AFTER
 from services.identity.codes.tables import one_time_codes as codes
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from sqlalchemy import case, delete, func, select, true, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.device import tables
 from services.identity.device.domain import REMEMBERED, TRIES_WINDOW, Decision, DeviceAuthorization
 

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import delete, select, update
 from sqlalchemy.dialects.postgresql import insert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.endpoints.tables import endpoints
 from services.identity.tables import browser_sessions
 

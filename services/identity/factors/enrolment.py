@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
 from services.identity import store as identity_store
 from services.identity.codes import sending

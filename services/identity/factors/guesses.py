@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from chassis.limits import Rule
+from chassis.db.rate_limits import Rule
 from services.identity.factors import store as factor_store
 from services.identity.factors import totp
 from services.identity.factors.domain import SEALED_FOR

@@ -3,7 +3,7 @@ who has found their phone or got its number later."""
 
 from __future__ import annotations
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.id_numbers import as_typed
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.vault import Vault

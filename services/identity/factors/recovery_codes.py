@@ -3,14 +3,14 @@ once. Only their hashes are stored."""
 
 from __future__ import annotations
 
-from chassis import typed_codes
+from chassis.util import readable_codes
 from contracts import typed
 from services.identity.factors.domain import RECOVERY_CODES
 from services.identity.sealing import hash_secret
 
 
 def new_codes() -> list[str]:
-    return [typed_codes.new() for _ in range(RECOVERY_CODES)]
+    return [readable_codes.new() for _ in range(RECOVERY_CODES)]
 
 
 def hash_code(subject: str, code: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from services.identity.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.factors import enrolment, passkeys
 from services.identity.factors.passkeys import NewPasskey

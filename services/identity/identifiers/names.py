@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import and_, false, literal, or_, select
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import Fault
 from services.identity import tables
 from services.identity.accounts.domain import normalize_username

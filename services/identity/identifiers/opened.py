@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.assurance import AUTHORITY, PARTNER, TAKE_OVER
 from services.identity.identifiers import store
 from services.identity.identifiers.vault import Vault

@@ -12,7 +12,7 @@ from typing import Any
 from sqlalchemy import Table, bindparam, delete, func, insert, select, text, tuple_, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables as identity_tables
 from services.identity.identifiers.domain import DOCUMENTS, EMAIL, Particulars
 from services.identity.identifiers.tables import assurance_changes, identifiers

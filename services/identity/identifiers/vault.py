@@ -12,7 +12,7 @@ import hmac
 from dataclasses import dataclass
 from functools import lru_cache
 
-from chassis.sealing import Seal, SealedOtherwise, derive
+from chassis.crypto.encryption import Seal, SealedOtherwise, derive
 from services.identity.identifiers.domain import index_key
 
 _PURPOSE = "onehall.identity.identifiers"

@@ -1,11 +1,11 @@
-"""Says how often each thing may be tried, such as a password. `chassis.limits` explains what a `Rule` means and what is
-stored for it."""
+"""Says how often each thing may be tried, such as a password. `chassis.db.rate_limits` explains what a `Rule` means and
+what is stored for it."""
 
 from __future__ import annotations
 
 from datetime import timedelta
 
-from chassis.limits import Rule
+from chassis.db.rate_limits import Rule
 
 SIGN_IN_ACCOUNT = Rule("sign-in-account", 10, timedelta(minutes=2))
 """The limit for wrong passwords for one account, whichever of its names was typed in. Browsers with which the owner has

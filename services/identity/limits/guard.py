@@ -5,8 +5,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from chassis import limits
-from chassis.limits import Bucket, Rule
+from chassis.db import rate_limits
+from chassis.db.rate_limits import Bucket, Rule
 from contracts.errors import TooManyAttempts
 from services.identity.limits import store
 from services.identity.transaction import Transaction
@@ -31,4 +31,4 @@ def too_many(refused: Iterable[Rule]) -> TooManyAttempts:
 def count(refused: Iterable[Rule]) -> None:
     """Count in the metrics which limits were reached."""
     for rule in refused:
-        limits.reached.labels(rule.name).inc()
+        rate_limits.reached.labels(rule.name).inc()

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import datetime
 
-from chassis.database import Session
-from chassis.limits import Bucket, Rule, lock, put_back, remove_full, take
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.db.rate_limits import Bucket, Rule, lock, put_back, remove_full, take
 from services.identity.limits.domain import RULES
 
 __all__ = ["Bucket", "lock", "put_back", "remove_full", "spent", "take"]

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import uuid
 
-from chassis import outbox
-from chassis.limits import put_back
+from chassis.db.rate_limits import put_back
+from chassis.messaging import outbox
 from contracts import access
 from contracts.errors import ActionNotAllowed, NotFound
 from contracts.events import LookAnswered, LookReported

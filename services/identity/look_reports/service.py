@@ -5,8 +5,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
 from services.identity import metrics
 from services.identity.access_log import checks
 from services.identity.access_log import queries as access_log

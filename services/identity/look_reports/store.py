@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import func, select, tuple_, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.access_log.store import list_accounts_of
 from services.identity.access_log.tables import entries, reports
 from services.identity.tables import accounts

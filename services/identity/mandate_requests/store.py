@@ -10,8 +10,8 @@ from typing import Any, Final
 
 from sqlalchemy import delete, insert, or_, select, text, update
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.assurance import CHECKED
 from services.identity.identifiers.domain import PHONE

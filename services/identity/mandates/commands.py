@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from chassis import outbox
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import outbox
 from contracts import access, identity_documents, typed
 from contracts.actors import SYSTEM
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, timezone
 from typing import Final
 
-from chassis.working_days import birthday
+from chassis.domain.working_days import birthday
 from contracts import typed
 from contracts.actors import MANDATE, Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted

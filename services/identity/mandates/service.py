@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.mandates import by_apps
 from services.identity.mandates import commands as mandate_commands

@@ -10,7 +10,7 @@ from typing import Any
 
 from sqlalchemy import Text, cast, func, insert, select, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables as identity_tables
 from services.identity.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
 from services.identity.mandates.tables import mandates

@@ -13,10 +13,10 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from urllib.parse import urlencode
 
-from chassis.database import Session
-from chassis.webhooks import addresses
-from chassis.webhooks.addresses import Endpoint
-from chassis.webhooks.rules import Result
+from chassis.db.database import Session
+from chassis.webhooks import ssrf_guard
+from chassis.webhooks.retry_policy import Result
+from chassis.webhooks.ssrf_guard import Endpoint
 from services.identity import metrics
 from services.identity import store as identity_store
 from services.identity.notices import outcomes, store
@@ -57,7 +57,7 @@ class LogoutMessage:
         return urlencode({"logout_token": self.token})
 
     def endpoint(self) -> Endpoint:
-        return addresses.parse(self.uri, plain_at_loopback=True)
+        return ssrf_guard.parse(self.uri, plain_at_loopback=True)
 
     def headers(self, at: datetime) -> list[tuple[str, str]]:
         return [("content-type", "application/x-www-form-urlencoded"), ("user-agent", _USER_AGENT)]

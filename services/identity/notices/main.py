@@ -5,12 +5,15 @@ from __future__ import annotations
 
 import asyncio
 
-from chassis import clock, logs, settings, starts
-from chassis.database import Database, Session
-from chassis.direct_calls import PATH, secret_of, serve_calls
-from chassis.listening import Listener
-from chassis.webhooks.addresses import Resolver
+from chassis.config import settings
+from chassis.db import startup_log
+from chassis.db.database import Database, Session
+from chassis.db.pg_listener import Listener
+from chassis.observability import logs
+from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
+from chassis.util import clock
 from chassis.webhooks.sender import Sender
+from chassis.webhooks.ssrf_guard import Resolver
 from services.identity.notices.office_times import follow_offices
 from services.identity.notices.questions import Questions
 from services.identity.notices.sending import NoticeSender
@@ -56,5 +59,5 @@ async def run(database: Database, configuration: NoticeSettings) -> None:
 def main() -> None:
     logs.configure("logout-identity")
     configuration = settings.load(NoticeSettings)
-    starts.note_start(NoticeSettings, "identity")
+    startup_log.note_start(NoticeSettings, "identity")
     asyncio.run(run(Database(settings.database_url("identity"), _CONNECTIONS), configuration))

@@ -14,7 +14,7 @@ from functools import partial
 
 import httpx2
 
-from chassis import clock
+from chassis.util import clock
 from contracts.errors import NotFound, ServiceUnavailable
 from services.identity.notices.office_tokens import Calls, Checked, check_all, in_transaction
 from services.identity.staff import office_store, offices

@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Callable
 from datetime import timedelta
 
-from chassis.polling import scaled
+from chassis.util.poll_intervals import scaled
 from contracts.errors import ServiceUnavailable
 from services.identity.staff import office_store
 from services.identity.staff.office_store import Office

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 import httpx2
 
-from chassis import outside
+from chassis.observability import dependency_health
 from services.identity import metrics
 from services.identity.notices import office_lists
 from services.identity.notices.office_tokens import Calls
@@ -43,7 +43,7 @@ async def follow(calls: Calls, due: list[Office]) -> None:
 
 
 async def _follow(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str:
-    name, part = office.upstream, outside.office(office.upstream)
+    name, part = office.upstream, dependency_health.office(office.upstream)
     try:
         upstream = await asyncio.to_thread(office_lists.open_upstream, calls(), name, http)
         found = await office_lists.find(calls, name, upstream, office.rules, renews=True)
@@ -54,20 +54,20 @@ async def _follow(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str
     failed = await asyncio.to_thread(office_lists.apply, calls, name, replace(found, changes=[]) if losing else found)
     if losing:
         log.error("%s people would lose their roles from %s, so no role was changed", losing, name)
-        outside.fails(part, f"{HELD_BACK} {losing}")
+        dependency_health.fails(part, f"{HELD_BACK} {losing}")
         return HELD_BACK
     if outage := found.checked.outage:
         return _fail(name, outage)
     if errors := found.checked.errors:
         log.warning("%s has not said whether %s people still work there", name, len(errors))
     if failed:
-        outside.fails(part, f"{FAILED} {failed}")
+        dependency_health.fails(part, f"{FAILED} {failed}")
         return FAILED
-    outside.works(part)
+    dependency_health.works(part)
     return READ
 
 
 def _fail(name: str, error: NotSignedIn) -> str:
     log.warning("nobody knows who has left %s: %s (%s)", name, error.word, error.reason)
-    outside.fails(outside.office(name), f"{error.word} {error.reason}")
+    dependency_health.fails(dependency_health.office(name), f"{error.word} {error.reason}")
     return error.word

@@ -5,8 +5,8 @@ from __future__ import annotations
 import random
 from datetime import timedelta
 
-from chassis.webhooks import rules
-from chassis.webhooks.rules import Result
+from chassis.webhooks import retry_policy
+from chassis.webhooks.retry_policy import Result
 from services.identity.sessions.domain import GIVEN_UP
 
 DELIVERED, REFUSED, RETRIED = "delivered", "refused", "retried"
@@ -27,11 +27,11 @@ def outcome(result: Result, attempts: int) -> str:
         # the client says that the token is invalid or the logout failed (Back-Channel Logout 1.0, section 2.8). Another
         # attempt would get the same answer
         return REFUSED
-    return RETRIED if attempts <= len(rules.DELAYS) else GIVEN_UP
+    return RETRIED if attempts <= len(retry_policy.DELAYS) else GIVEN_UP
 
 
 def pause(result: Result, attempts: int) -> timedelta:
     """Return how long to wait before a logout notice is sent again. The time grows as for webhooks. If the client asks
     for more time, it gets that, up to an hour."""
-    asked = timedelta(seconds=min(result.retry_after or 0, rules.LONGEST_RETRY_AFTER))
-    return max(rules.delay(attempts, random.random()), asked)  # noqa: S311 jitter
+    asked = timedelta(seconds=min(result.retry_after or 0, retry_policy.LONGEST_RETRY_AFTER))
+    return max(retry_policy.delay(attempts, random.random()), asked)  # noqa: S311 jitter

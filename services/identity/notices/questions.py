@@ -10,9 +10,9 @@ from collections.abc import Callable
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
-from chassis import clock, context
-from chassis.database import Database
-from chassis.direct_calls import reply_to_caller
+from chassis.db.database import Database
+from chassis.runtime.rpc_over_http import reply_to_caller
+from chassis.util import clock, request_context
 from contracts.actors import SYSTEM
 from contracts.errors import ServiceError
 from services.identity.keys import Keys
@@ -48,7 +48,7 @@ class Questions:
         try:
             asked = json.loads(body)
             said = asked.get("context") or {}
-            context.enter(said.get("correlation_id"), said.get("traceparent"), said.get("address"))
+            request_context.enter(said.get("correlation_id"), said.get("traceparent"), said.get("address"))
             result = self._find(method)(*asked["args"], **asked["kwargs"])
         except ServiceError as error:
             return reply_to_caller(None, (type(error), error, None))

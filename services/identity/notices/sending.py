@@ -8,10 +8,10 @@ from datetime import datetime
 from functools import partial
 from typing import Protocol
 
-from chassis import clock, failpoints
-from chassis.database import Database, Session
-from chassis.sending import Clock, Sending
-from chassis.webhooks.rules import Result
+from chassis.db.database import Database, Session
+from chassis.runtime.delivery_worker import Clock, Sending
+from chassis.util import clock, failpoints
+from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import Message
 from services.identity.notices import commands
 from services.identity.notices.commands import Attempt, LoadIssuer, LogoutMessage

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.settings import SealingKey
+from chassis.config.settings import SealingKey
 from chassis.webhooks.settings import SendingSettings
 
 

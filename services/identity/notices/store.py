@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import DateTime, bindparam, delete, exists, func, select, text, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.sessions.tables import logout_notices
 from services.identity.staff.tables import offices
 from services.identity.upstreams.store import LABELS

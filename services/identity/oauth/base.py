@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 
-from chassis.use_cases import RpcWith
+from chassis.runtime.rpc_shortcuts import RpcWith
 from services.identity.base import IdentityBase
 from services.identity.oauth.client_limits import ClientLimits
 from services.identity.oauth.keys import KeyRing

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from authlib.oauth2 import OAuth2Error
 
-from chassis.limits import Rule
+from chassis.db.rate_limits import Rule
 from services.identity.limits import guard, store
 from services.identity.limits.domain import CLIENT, PROTOCOL_ADDRESS
 from services.identity.oauth.http import Answer

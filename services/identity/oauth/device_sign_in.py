@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.events import SignedIn
 from services.identity import store as identity_store

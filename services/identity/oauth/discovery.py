@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis import dpop
+from chassis.crypto import dpop
 from services.identity.accounts.domain import LOCALES
 from services.identity.assurance import ACR_VALUES
 from services.identity.clients.domain import (

@@ -9,7 +9,7 @@ from joserfc import jws, jwt
 from joserfc.errors import JoseError
 from joserfc.jwk import KeySet
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.clients.domain import SIGNING_ALGORITHMS, Client
 from services.identity.oauth.keys import find_former
 from services.identity.oauth.tokens import Issuer

@@ -22,7 +22,7 @@ from joserfc.jwk import ECKey, RSAKey
 from sqlalchemy import delete, func, insert, select
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables
 from services.identity.clients.domain import SIGNING_ALGORITHMS
 from services.identity.sealing import Seal, SealedOtherwise

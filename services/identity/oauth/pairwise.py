@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables
 from services.identity.clients.addresses import is_loopback
 from services.identity.clients.domain import PAIRWISE, Client

@@ -11,8 +11,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from chassis.database import Session
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
 from services.identity.clients.domain import Client
 from services.identity.oauth import store
 from services.identity.oauth.domain import REFRESH_GRACE, TokenFamily, refresh_token_expiry

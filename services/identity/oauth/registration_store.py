@@ -7,7 +7,7 @@ from datetime import datetime
 
 from sqlalchemy import delete, insert, select, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import store, tables
 from services.identity.clients.domain import Client
 

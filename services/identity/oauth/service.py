@@ -6,8 +6,8 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
 from services.identity.oauth import access_tokens, authorization, device_approval, end_session, protocol
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.base import ProviderBase, rpc_with_provider

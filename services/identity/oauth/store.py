@@ -9,9 +9,9 @@ from typing import Any
 from sqlalchemy import Column, and_, bindparam, delete, exists, insert, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
-from chassis.prepared import Prepared
-from chassis.transactions import with_next
+from chassis.db.database import Session
+from chassis.db.pipelining import with_next
+from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.accounts.domain import Account
 from services.identity.clients.domain import ACCESS_TOKEN_SECONDS

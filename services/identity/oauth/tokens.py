@@ -16,7 +16,7 @@ from authlib.oidc.core.util import create_half_hash
 from joserfc import jws, jwt
 from joserfc.errors import JoseError
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import topology
 from contracts.actors import WORK_SCOPE
 from contracts.events import EvidenceAnswered

@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import func, insert, select, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import access, typed
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity import store as identity_store

@@ -10,7 +10,7 @@ import uuid
 from dataclasses import replace
 from typing import Any
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts import access
 from contracts.actors import SYSTEM
 from contracts.errors import Fault, InvalidInput

@@ -11,7 +11,7 @@ from datetime import timedelta
 
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.events import DetailsClaimed
 from services.identity import store as identity_store

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.errors import NotPermitted, SignInRefused
 from contracts.events import AccountClosed
 from services.identity import passwords

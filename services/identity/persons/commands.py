@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.identity.identifiers import store
 from services.identity.identifiers.tables import identifiers
 from services.identity.identifiers.vault import Vault

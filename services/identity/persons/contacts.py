@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.prepared import Prepared
+from chassis.db.prepared_statements import Prepared
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.access_log.commands import A_DAY, note_looks, remembered_as

@@ -6,7 +6,7 @@ import secrets
 
 from sqlalchemy import Table, delete, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import passwords, tables
 from services.identity.identifiers.tables import assurance_changes
 from services.identity.sessions.tables import logout_notices

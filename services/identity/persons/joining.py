@@ -16,7 +16,7 @@ from dataclasses import replace
 
 from sqlalchemy import or_, update
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts import access, security
 from contracts.actors import SYSTEM
 from contracts.events import AccountsJoined

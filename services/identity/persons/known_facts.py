@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import Row
 
-from chassis.prepared import Prepared
+from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
 from services.identity.identifiers.domain import DOCUMENTS, EMAIL, PHONE
 from services.identity.identifiers.store import open_row

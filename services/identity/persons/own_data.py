@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from sqlalchemy import Column, DateTime, Table, select
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import access
 from services.identity import tables
 from services.identity.access_log.commands import note_act

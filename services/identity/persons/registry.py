@@ -20,9 +20,9 @@ from urllib.parse import quote_plus
 
 import httpx2
 
-from chassis import outside
-from chassis.proxied import Proxied
-from chassis.trust import authorities_for
+from chassis.net.ca_bundle import authorities_for
+from chassis.net.proxy_transport import Proxied
+from chassis.observability import dependency_health
 from contracts import typed
 from contracts.identity_documents import ID_NUMBER, parts
 
@@ -67,14 +67,14 @@ class Registry:
         try:
             # `typed.text` replaces characters that programs used before Unicode had their present code points. A name
             # that was saved long ago may still have them
-            with outside.timed(outside.REGISTER_OF_PERSONS):
+            with dependency_health.timed(dependency_health.REGISTER_OF_PERSONS):
                 outcome = self._check({"name": typed.text(name)} | _document(kind, number))
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             # do not log the text of the error, because it may contain the name and the number
             log.warning("the population register does not answer: %s", type(error).__name__)
-            outside.fails(outside.REGISTER_OF_PERSONS, type(error).__name__)
+            dependency_health.fails(dependency_health.REGISTER_OF_PERSONS, type(error).__name__)
             return Outcome.UNAVAILABLE
-        outside.works(outside.REGISTER_OF_PERSONS)
+        dependency_health.works(dependency_health.REGISTER_OF_PERSONS)
         return outcome
 
     def _check(self, question: dict[str, Any]) -> Outcome:

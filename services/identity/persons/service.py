@@ -6,8 +6,8 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
 from contracts.actors import Actor
 from services.identity.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.identifiers import store as persons

@@ -10,8 +10,8 @@ from datetime import datetime
 from sqlalchemy import delete, select
 from sqlalchemy.dialects.postgresql import insert
 
-from chassis.database import Session
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
+from chassis.db.database import Session
 from services.identity.postal.tables import postal_addresses
 from services.identity.sealing import SealedOtherwise
 

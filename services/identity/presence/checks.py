@@ -7,7 +7,7 @@ from collections.abc import Collection
 
 from sqlalchemy import select
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import CHECKS
 from services.identity.assurance import CHECKED, IN_PERSON
 from services.identity.identifiers.tables import assurance_changes

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from sqlalchemy import delete, exists, insert, or_, select
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.presence.domain import AUTHORITY, Presence
 from services.identity.presence.tables import presences, visits
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from contracts.errors import NotFound
 from services.identity import password_rules, passwords

@@ -11,7 +11,7 @@ from collections.abc import Collection
 from datetime import datetime
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from contracts.errors import NotFound
 from services.identity import passwords

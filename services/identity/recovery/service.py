@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from chassis.database import Session
-from chassis.schedule import Due
-from chassis.timer import on_due
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.runtime.timer import on_due
 from services.identity.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.recovery import assisted, attempts, finishing, refusing, waiting
 

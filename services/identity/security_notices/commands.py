@@ -12,8 +12,8 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis import outbox
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import outbox
 from contracts import security
 from contracts.actors import Actor
 from contracts.events import SecurityChanged

@@ -13,7 +13,7 @@ from datetime import datetime, timedelta
 
 from sqlalchemy import bindparam, select, text, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from services.identity.security_notices.store import ADDED, MOVED
 from services.identity.security_notices.tables import security_notice_addresses as addresses

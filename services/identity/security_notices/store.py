@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import delete, func, insert, literal, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import security
 from services.identity.codes.domain import WAY_OF
 from services.identity.identifiers.domain import EMAIL, PHONE

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import metrics
 from services.identity.clients.domain import may_know_work
 from services.identity.device import store as device_store

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import json
 
-from chassis.webhooks import addresses
+from chassis.webhooks import ssrf_guard
 from contracts import security
 from contracts.errors import Fault, InvalidInput, SessionEnded
 from services.identity import store as identity_store
@@ -71,8 +71,8 @@ def _require_possible(url: str) -> None:
     """Raise `InvalidInput` if notices cannot be sent to this URL. That its host is a public one is checked by the
     gateway, and again each time when a notice is sent."""
     try:
-        addresses.parse(url)
-    except addresses.UrlRefused as error:
+        ssrf_guard.parse(url)
+    except ssrf_guard.UrlRefused as error:
         raise InvalidInput([Fault(pointer="/endpoint", rule="webhookUrl", value=error.args[0])]) from error
 
 

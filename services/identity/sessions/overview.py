@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import and_, exists, func, or_, select
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables
 from services.identity.clients.domain import ACCESS_TOKEN_SECONDS
 from services.identity.sessions.store import is_over

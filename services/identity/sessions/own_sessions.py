@@ -6,7 +6,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import has_registered_itself
 from services.identity.accounts.domain import Account
 from services.identity.clients.domain import SCOPES, may_know_work

@@ -3,7 +3,7 @@ in the browser."""
 
 from __future__ import annotations
 
-from chassis.timer import timer
+from chassis.runtime.timer import timer
 from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.sessions import commands as sessions
 from services.identity.sessions import endpoints, own_sessions, queries

@@ -10,8 +10,8 @@ from typing import Any
 
 from sqlalchemy import and_, bindparam, delete, exists, insert, or_, select, true, update
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.sessions.domain import SESSION_ABSOLUTE, SESSION_IDLE, BrowserSession, is_session_live
 from services.identity.sessions.tables import client_sessions, logout_notices

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.errors import SignInRefused
 from contracts.events import SignedIn

@@ -15,7 +15,7 @@ from webauthn import (
 from webauthn.helpers.exceptions import WebAuthnException
 from webauthn.helpers.structs import UserVerificationRequirement
 
-from chassis import recently
+from chassis.db import deduplication
 from contracts import security
 from contracts.actors import CHANNELS
 from contracts.errors import Fault, InvalidInput, SignInRefused
@@ -91,7 +91,7 @@ def _open_session(tx: Transaction, row: _Proved, waiting: PendingSignIn | None, 
 
 def _tell_of_copy(tx: Transaction, row: _Proved) -> None:
     """Tell the owner that somebody has used a copy of their passkey. They are told at most once a day."""
-    if recently.claim(tx.session, [recently.key_of("passkey-copied", row.id)], _COPY_TOLD_EACH, tx.now):
+    if deduplication.claim(tx.session, [deduplication.key_of("passkey-copied", row.id)], _COPY_TOLD_EACH, tx.now):
         note_change(tx, row.subject, security.PASSKEY_COPIED)
 
 

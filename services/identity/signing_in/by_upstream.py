@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis import recently
+from chassis.db import deduplication
 from contracts import security
 from contracts.errors import SignInRefused
 from services.identity import metrics, passwords
@@ -74,8 +74,8 @@ def sign_in(
     Raise `SignInRefused` for an answer that we have not encrypted, or that was used before.
     """
     answer = answers.open_answer(tx.keys.seal(answers.PURPOSE), sealed, tx.now)
-    used = recently.key_of("upstream-answer", answer.id) if answer else b""
-    if answer is None or not recently.claim(tx.session, [used], 2 * answers.LIFETIME, tx.now):
+    used = deduplication.key_of("upstream-answer", answer.id) if answer else b""
+    if answer is None or not deduplication.claim(tx.session, [used], 2 * answers.LIFETIME, tx.now):
         raise SignInRefused
     is_too_old = max_age is not None and (tx.now - _proved_at(tx, answer) + AGE_MARGIN).total_seconds() > max_age
     needs_proof = (needs_fresh or is_too_old) and not answer.is_fresh
@@ -195,8 +195,8 @@ def _report_other_number(tx: Transaction, answer: Answer, subject: str) -> None:
     log.error("%s names another ID number for a person than before, so nobody was signed in", answer.upstream)
     metrics.upstream_sign_ins.labels(answer.upstream, Refusal.OTHER_NUMBER).inc()
     # people try again. A notice each time would use up the text messages of the day, which codes need
-    told = recently.key_of("upstream-refused", subject)
-    if recently.claim(tx.session, [told], TOLD_AGAIN_AFTER, tx.now):
+    told = deduplication.key_of("upstream-refused", subject)
+    if deduplication.claim(tx.session, [told], TOLD_AGAIN_AFTER, tx.now):
         note_change(tx, subject, security.UPSTREAM_REFUSED)
 
 

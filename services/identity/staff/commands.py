@@ -10,7 +10,7 @@ from __future__ import annotations
 import uuid
 from collections.abc import Collection
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import StaffAppointed, StaffLeft

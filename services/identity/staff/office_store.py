@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import bindparam, case, delete, func, or_, select, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.accounts.roles import Post
 from services.identity.staff.office_rules import Person, Rules
 from services.identity.staff.tables import office_posts, offices

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from datetime import datetime
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts import access
 from contracts.actors import STAFF_ROLES
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted

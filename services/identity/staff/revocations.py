@@ -12,7 +12,7 @@ from typing import Any
 from sqlalchemy import Select, delete, func, select, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.accounts.roles import Post
 from services.identity.staff.office_rules import without_parents
 from services.identity.staff.office_store import Given

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from contracts.errors import Fault, InvalidInput
 from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.staff import commands, opening, queries

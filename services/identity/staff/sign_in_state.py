@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import select, text
 
-from chassis.limits import Rule
+from chassis.db.rate_limits import Rule
 from services.identity import tables
 from services.identity.factors import store as factors
 from services.identity.identifiers.tables import identifiers

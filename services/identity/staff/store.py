@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import Row, func, or_, select, text, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables
 from services.identity.accounts.roles import OF_OFFICERS, OFFICER, Post
 

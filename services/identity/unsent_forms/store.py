@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import delete, insert, select
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.unsent_forms.domain import LIFETIME
 from services.identity.unsent_forms.tables import unsent_forms
 

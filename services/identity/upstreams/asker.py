@@ -16,7 +16,9 @@ from typing import Any, Protocol, TypeVar
 
 import httpx2
 
-from chassis import clock, outside, recently
+from chassis.db import deduplication
+from chassis.observability import dependency_health
+from chassis.util import clock
 from contracts.errors import NotFound
 from services.identity import metrics
 from services.identity.accounts.roles import Post
@@ -145,8 +147,8 @@ class Asker:
         call = self._call()
         with call.transaction() as tx:
             # a code works only once, and a browser may send the same request again
-            used = recently.key_of("upstream-code", name, *sorted(brought.values()))
-            if not recently.claim(tx.session, [used], LIFETIME, now):
+            used = deduplication.key_of("upstream-code", name, *sorted(brought.values()))
+            if not deduplication.claim(tx.session, [used], LIFETIME, now):
                 return {"outcome": "again"}
             # count wrong codes only after the answer. Otherwise the people of a hall who wait for a slow upstream would
             # use up the tries of those who type their password there
@@ -266,18 +268,18 @@ class Asker:
     def _ask(self, row: UpstreamRow, question: Coroutine[Any, Any, ResultT], *, is_ours: bool = True) -> ResultT:
         """Ask the upstream, and record whether it works. `is_ours` is false if the answer came with the browser:
         everybody can invent an error there."""
-        part = outside.upstream(row.name)
+        part = dependency_health.upstream(row.name)
         try:
-            with outside.timed(part, Fault):
+            with dependency_health.timed(part, Fault):
                 result = asyncio.run_coroutine_threadsafe(_in_time(question), self._loop).result()
         except Fault as fault:
             if is_ours:
-                outside.fails(part, f"{fault.word} {fault.reason}")
+                dependency_health.fails(part, f"{fault.word} {fault.reason}")
             raise
         except NotSignedIn:
-            outside.works(part)
+            dependency_health.works(part)
             raise
-        outside.works(part)
+        dependency_health.works(part)
         return result
 
     def _failed(self, row: UpstreamRow, error: NotSignedIn, look: str | None = None) -> dict[str, Any]:

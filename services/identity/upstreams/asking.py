@@ -10,8 +10,8 @@ from typing import Any
 
 import httpx2
 
-from chassis.proxied import AsyncProxied
-from chassis.trust import authorities
+from chassis.net.ca_bundle import authorities
+from chassis.net.proxy_transport import AsyncProxied
 from services.identity.upstreams.base import Away, Slow, Unreadable
 
 SECONDS = 7.0

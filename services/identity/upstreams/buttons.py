@@ -7,7 +7,7 @@ import time
 from datetime import timedelta
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.upstreams import store
 from services.identity.upstreams.domain import AGE_MARGIN, UNKNOWN_AGE
 

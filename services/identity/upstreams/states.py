@@ -10,7 +10,7 @@ import hmac
 import secrets
 from datetime import UTC, datetime, timedelta
 
-from chassis.sealing import derive
+from chassis.crypto.encryption import derive
 
 LIFETIME = timedelta(hours=1)
 """How long a person may take at the upstream. Some register there first."""

@@ -10,7 +10,7 @@ from sqlalchemy import delete, func, insert, select, update
 from sqlalchemy.dialects.postgresql import JSONB, aggregate_order_by
 from sqlalchemy.dialects.postgresql import insert as upsert
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity.upstreams.tables import upstream_arrivals, upstream_links, upstreams
 
 _UPSTREAM, _LINK, _ARRIVAL = upstreams.c, upstream_links.c, upstream_arrivals.c

@@ -7,7 +7,7 @@ import json
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
-from chassis.working_days import age_on, day_of
+from chassis.domain.working_days import age_on, day_of
 from contracts import id_numbers
 from contracts.errors import SessionEnded
 from services.identity import store

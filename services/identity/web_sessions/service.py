@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.rpc import rpc
+from chassis.runtime.rpc import rpc
 from contracts.errors import SessionEnded
 from services.identity.base import rpc_in_transaction
 from services.identity.oauth.base import ProviderBase, rpc_with_provider

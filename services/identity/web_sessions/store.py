@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import bindparam, delete, exists, insert, select, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.identity import tables
 from services.identity.identifiers.domain import EMAIL
 from services.identity.identifiers.tables import identifiers

@@ -12,7 +12,7 @@ from typing import Any
 from authlib.oauth2 import OAuth2Error
 from sqlalchemy import delete, insert, select, update
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import SessionEnded
 from services.identity import store as identity_store
 from services.identity.mandate_requests.store import list_first

@@ -101,7 +101,7 @@ def open_mailbox(settings: BounceSettings) -> Iterator[Mailbox]:
 @cache
 def _authorities() -> ssl.SSLContext:
     """Return the certificate authorities that we trust. They are read only once, because a connection is opened every
-    minute. The SSL context of `chassis.trust` is not shared, because HTTP clients set their protocol in it."""
+    minute. The SSL context of `chassis.net.ca_bundle` is not shared, because HTTP clients set their protocol in it."""
     return system_authorities()
 
 

@@ -14,8 +14,8 @@ from email.utils import parseaddr
 
 import psycopg2
 
-from chassis.database import Database
-from chassis.postgres import connect
+from chassis.db.database import Database
+from chassis.db.postgres import connect
 from contracts.errors import ServiceUnavailable
 from services.notify import metrics, receipts
 from services.notify.api import ApiUnavailable

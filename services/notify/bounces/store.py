@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify import receipts
 from services.notify.bounces.reports import Complaint, Report
 from services.notify.channels.base import Receipt

@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping
 from datetime import datetime
 from typing import Any, Final
 
-from chassis import schedule
-from chassis.database import Session
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
 from contracts import typed
 from contracts.actors import Actor
 from contracts.envelope import Envelope
@@ -51,7 +51,7 @@ def act(
     domain.require_editor(actor)
     if action in (domain.RETURN, domain.WITHDRAW):
         # before the bulletin is locked, because its publication locks both in this order, too
-        schedule.cancel(session, PUBLISH, bulletin)
+        scheduled_events.cancel(session, PUBLISH, bulletin)
     standing = lock(session, actor, bulletin)
     if action not in _ACTIONS:
         raise BulletinActionNotAllowed(action, standing.status)
@@ -113,7 +113,7 @@ def _discard(session: Session, standing: Standing, _: Actor, __: str | None, ___
 def _approve(session: Session, standing: Standing, actor: Actor, _: str | None, now: datetime) -> None:
     store.set_status(session, standing, domain.APPROVED, actor.subject)
     wanted = standing.content["publish_at"]
-    schedule.at(session, max(now, datetime.fromisoformat(wanted)) if wanted else now, PUBLISH, standing.id, {})
+    scheduled_events.at(session, max(now, datetime.fromisoformat(wanted)) if wanted else now, PUBLISH, standing.id, {})
 
 
 def _correct(session: Session, standing: Standing, actor: Actor, _: str | None, __: datetime) -> None:

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 ABANDONED_AFTER: Final = timedelta(days=1)
 """How long an upload may take. One that is not complete by then counts as given up."""

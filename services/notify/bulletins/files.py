@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import SYSTEM_SUBJECT, Actor
 from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from contracts.files import BULLETIN_TYPES, EXTENSIONS, MAX_BYTES, MEDIA_TYPES, PICTURES, VIDEOS

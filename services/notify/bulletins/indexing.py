@@ -10,7 +10,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify.bulletins.content import CHANGE, words_of
 from services.notify.bulletins.views import NamesOf
 from services.notify.bulletins.wording import texts_of_change

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import BulletinActionNotAllowed, NotFound
 from services.notify.bulletins.content import SITES
 from services.notify.bulletins.domain import Standing

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 MOST_TOPICS: Final = 30
 """How many topics are offered to readers for filtering bulletins. The most frequent ones are taken."""

@@ -6,7 +6,7 @@ from __future__ import annotations
 import uuid
 from typing import Any
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from contracts.errors import NotFound
 from services.notify.bulletins import domain, file_store, files, posts, public, store, views

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis import clock
-from chassis.bus import on_event
-from chassis.database import Session
-from chassis.rpc import rpc
-from chassis.schedule import Due
-from chassis.service import Service
-from chassis.timer import on_due, timer
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
+from chassis.runtime.service import Service
+from chassis.runtime.timer import on_due, timer
+from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from services.notify.bulletins import commands, content, domain, files, indexing, posts, queries

@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify.bulletins.content import words_of
 from services.notify.bulletins.domain import Standing
 

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from services.notify.locales import LOCALES
 from services.notify.wording import ItemNames, in_language
 

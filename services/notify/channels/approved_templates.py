@@ -14,7 +14,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field
 
-from chassis.settings import ProcessSettings
+from chassis.config.settings import ProcessSettings
 from services.notify.channels.base import Message, NobodyThere, Refused
 from services.notify.choices.topics import OF_ACCOUNTS
 from services.notify.locales import LOCALES, closest

@@ -14,7 +14,7 @@ from typing import Any, Final
 
 import httpx2
 
-from chassis import clock
+from chassis.util import clock
 from services.notify.channels.base import Article, Away, Deferred, Interrupted, Message, NotSent, Refused, Underway
 from services.notify.channels.pictures import as_small_jpeg
 from services.notify.channels.wechat_account import NoAnswer, WechatAccount

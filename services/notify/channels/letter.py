@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from chassis.settings import ProcessSettings
+from chassis.config.settings import ProcessSettings
 from services.notify.channels.base import ByHand, Message
 from services.notify.domain import LETTER
 

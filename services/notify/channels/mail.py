@@ -12,7 +12,7 @@ from typing import Self
 
 from pydantic import Field, SecretStr, model_validator
 
-from chassis.settings import ProcessSettings
+from chassis.config.settings import ProcessSettings
 from contracts.certificates import system_authorities
 from services.notify.channels.base import Away, Interrupted, Message, NotSent, Refused, Unanswered
 from services.notify.channels.bounce_address import bounce_address

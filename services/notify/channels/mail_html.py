@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from html import escape
 
-from chassis.links import linked
+from chassis.util.linkify import linked
 from services.notify.wording import Text, mail_words
 
 _LINK = re.compile(r"https?://[!-~]+")

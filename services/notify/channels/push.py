@@ -17,11 +17,11 @@ from typing import Any, Self
 
 from pydantic import Field, SecretStr, model_validator
 
-from chassis import clock
-from chassis.webhooks.addresses import Networks, Resolver, UrlRefused
-from chassis.webhooks.rules import Result
+from chassis.util import clock
+from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.settings import SendingSettings
+from chassis.webhooks.ssrf_guard import Networks, Resolver, UrlRefused
 from services.notify.api import ApiUnavailable
 from services.notify.channels.base import Deferred, Interrupted, Message, NobodyThere, NotSent, Refused
 from services.notify.channels.push_request import KEPT_SECONDS, Signer, public_key_of

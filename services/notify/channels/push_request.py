@@ -17,9 +17,9 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from webpush import WebPush, WebPushSubscription
 from webpush.vapid import VAPID
 
-from chassis import clock
-from chassis.webhooks import addresses
-from chassis.webhooks.addresses import Endpoint
+from chassis.util import clock
+from chassis.webhooks import ssrf_guard
+from chassis.webhooks.ssrf_guard import Endpoint
 from services.notify.wording import Text
 
 KEPT_SECONDS = 3 * 24 * 3600
@@ -60,7 +60,7 @@ class Signer:
         """Return the request that sends a notice to one browser. Raise `addresses.UrlRefused` for an address to which
         no request may go, or another `ValueError` for keys that no browser has."""
         url = str(subscription["endpoint"])
-        endpoint = addresses.parse(url)
+        endpoint = ssrf_guard.parse(url)
         body, headers = self.sealed(subscription, content_of(text))
         own = {"content-type": "application/octet-stream", "urgency": "normal", "topic": self.topic(url, text.body)}
         return Request(endpoint, body, tuple((headers | own).items()))

@@ -19,8 +19,8 @@ from urllib.parse import quote_plus, urlsplit
 import httpx2
 from pydantic import Field, SecretStr, field_validator
 
-from chassis import clock
-from chassis.settings import ProcessSettings
+from chassis.config.settings import ProcessSettings
+from chassis.util import clock
 from services.notify.channels.base import Deferred, Message, NotSent, Refused
 
 _MOST_CHARACTERS = 600

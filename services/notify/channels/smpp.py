@@ -15,7 +15,7 @@ from contextlib import suppress
 import smpp34
 from pydantic import Field, SecretStr
 
-from chassis.settings import ProcessSettings
+from chassis.config.settings import ProcessSettings
 from services.notify.channels import smpp_receipts
 from services.notify.channels.base import Away, Message, NotSent, Receipt, Refused, Unanswered, Unexplained
 from services.notify.channels.smpp_ids import Ids

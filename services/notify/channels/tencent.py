@@ -19,8 +19,8 @@ from urllib.parse import urlsplit
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis import clock
-from chassis.settings import Address, ProcessSettings
+from chassis.config.settings import Address, ProcessSettings
+from chassis.util import clock
 from services.notify.channels.approved_templates import Approved, Templates, approved_for, is_abroad, no_template
 from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
 from services.notify.channels.silence import without_answer

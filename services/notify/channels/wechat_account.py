@@ -12,7 +12,7 @@ from typing import Any
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.settings import Address, ProcessSettings
+from chassis.config.settings import Address, ProcessSettings
 from services.notify.channels.base import Away
 from services.notify.channels.silence import NOT_SENT
 

@@ -11,7 +11,7 @@ from typing import Any, Final
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.settings import Address, ProcessSettings
+from chassis.config.settings import Address, ProcessSettings
 from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused
 from services.notify.channels.silence import NOT_SENT
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import time
 from typing import Any
 
-from chassis import time_zones
+from chassis.util import time_zones
 from contracts.errors import Fault
 from services.notify.choices.domain import RHYTHMS
 from services.notify.choices.topics import ACTION, TOPICS, channels_for

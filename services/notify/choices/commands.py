@@ -11,7 +11,7 @@ import uuid
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.errors import InvalidInput, NotFound
 from services.notify.choices import digests, store
 from services.notify.choices.checking import find_faults

@@ -12,8 +12,8 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.database import Session
+from chassis.db import scheduled_events
+from chassis.db.database import Session
 from services.notify.choices.domain import DAY, next_digest
 from services.notify.choices.store import LISTED_MAIL
 from services.notify.choices.topics import DIGEST, DIGESTS
@@ -55,7 +55,7 @@ def plan(session: Session, recipient: str) -> None:
     if waiting is None:
         return
     due = next_digest(waiting.digest or DAY, waiting.since, ZoneInfo(waiting.time_zone))
-    schedule.at(session, due, DIGEST, recipient, {})
+    scheduled_events.at(session, due, DIGEST, recipient, {})
     session.execute(_PLAN, {"recipient": recipient, "listed": LISTED_MAIL, "due": due})
 
 
@@ -70,10 +70,10 @@ def move(session: Session, former: str, recipient: str) -> None:
     """Schedule the digests of a former account for the person's other account, so that the waiting news is listed
     there."""
     for name in DIGESTS:
-        schedule.copy(session, name, former, recipient)
+        scheduled_events.copy(session, name, former, recipient)
     plan(session, recipient)
 
 
 def forget(session: Session, recipient: str) -> None:
     for name in DIGESTS:
-        schedule.cancel(session, name, recipient)
+        scheduled_events.cancel(session, name, recipient)

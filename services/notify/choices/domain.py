@@ -9,7 +9,7 @@ from datetime import UTC, datetime, time, timedelta
 from typing import Final, Self
 from zoneinfo import ZoneInfo
 
-from chassis.working_days import Calendar
+from chassis.domain.working_days import Calendar
 
 DAY: Final = "day"
 WEEK: Final = "week"

@@ -9,8 +9,8 @@ from typing import Any
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 
 LISTED_MAIL = "listed-mail"
 """The channel under which news is saved that a person's digest will list. A delivery on this channel is never sent by

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final
 
-from chassis.database import Database, Session, at_end
+from chassis.db.database import Database, Session, at_end
 from contracts.envelope import Envelope
 from contracts.events import CaseEscalated, MessageEscalated, RectificationEscalated, WorkNotice
 from services.notify import metrics

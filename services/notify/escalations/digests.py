@@ -14,10 +14,11 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import text
 
-from chassis import clock, schedule
-from chassis.calendars import MAINLAND, Calendars
-from chassis.database import Session
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.domain.calendars import MAINLAND, Calendars
+from chassis.util import clock
 from services.notify import store
 from services.notify.choices.domain import DAY, next_digest
 from services.notify.choices.store import LISTED_CHAT, LISTED_WORK
@@ -68,7 +69,7 @@ def plan(session: Session, recipient: str, region: str | None, mornings: Morning
     if since is None:
         return
     due = mornings.after(since, region)
-    schedule.at(session, due, WORK_DIGEST, recipient, {_LISTED: which["listed"]})
+    scheduled_events.at(session, due, WORK_DIGEST, recipient, {_LISTED: which["listed"]})
     session.execute(_PLAN, which | {"due": due})
 
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.actors import Actor
 from contracts.countries import MAINLAND
 from contracts.errors import Fault, InvalidInput, NotFound

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from chassis.database import Session
-from chassis.working_days import Calendar, add_days, day_of, start_of
+from chassis.db.database import Session
+from chassis.domain.working_days import Calendar, add_days, day_of, start_of
 from services.notify.letters import store
 
 

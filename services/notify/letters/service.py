@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from chassis.rpc import rpc
-from chassis.service import Service
+from chassis.runtime.rpc import rpc
+from chassis.runtime.service import Service
 from contracts.errors import ServiceUnavailable
 from services.notify.api import ApiUnavailable
 from services.notify.directory import Directory, directory_of

@@ -22,7 +22,7 @@ from sqlalchemy import (
     update,
 )
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify.choices.topics import PROGRESS, events_of
 from services.notify.deliveries import is_over
 from services.notify.domain import LETTER

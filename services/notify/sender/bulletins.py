@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify.bulletins import posts, public
 from services.notify.bulletins.wording import more_at_the_source
 from services.notify.channels.articles import IN_THE_MAKING

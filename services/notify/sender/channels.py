@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping, Sequence
 
 import httpx2
 
-from chassis.proxied import AsyncProxied
-from chassis.trust import authorities, authorities_for
+from chassis.net.ca_bundle import authorities, authorities_for
+from chassis.net.proxy_transport import AsyncProxied
 from services.notify.api import open_api
 from services.notify.channels.aliyun import Aliyun
 from services.notify.channels.articles import Articles

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify.choices.store import tokens_of
 from services.notify.choices.topics import ACTION, DIGEST, DIGESTS, topic_of
 from services.notify.deliveries import has_left_digest

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis import clock
+from chassis.util import clock
 from services.notify.choices.topics import GATHERED, OF_NOBODY, STEP_DUE
 from services.notify.deliveries import NEWS
 from services.notify.directory import Contact

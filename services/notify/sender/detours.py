@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify.channels.base import Provider
 from services.notify.choices.topics import ACTION, URGENT_LETTERS, events_of
 from services.notify.deliveries import IS_HELD, LONG_OUTAGE, fall_back

@@ -10,7 +10,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Iterable
 
-from chassis import outside
+from chassis.observability import dependency_health
 from services.notify.channels.base import Away, Looks, Provider
 
 EVERY_SECONDS = 300.0
@@ -23,24 +23,24 @@ async def keep_looking(providers: Iterable[Provider]) -> None:
     """Check regularly whether the providers can be used, until this task is cancelled. Providers that cannot be checked
     without sending a message are left out."""
     known = list(providers)
-    outside.expect(*(outside.provider(each.name) for each in known))
+    dependency_health.expect(*(dependency_health.provider(each.name) for each in known))
     while True:
         for each in known:
-            if isinstance(each, Looks) and _is_due(outside.provider(each.name)):
+            if isinstance(each, Looks) and _is_due(dependency_health.provider(each.name)):
                 await _look(each)
         await asyncio.sleep(AGAIN_SECONDS)
 
 
 def _is_due(part: str) -> bool:
-    last = outside.seen()[part]
-    return outside.seconds_unused(part) >= (AGAIN_SECONDS if last and last.fault else EVERY_SECONDS)
+    last = dependency_health.seen()[part]
+    return dependency_health.seconds_unused(part) >= (AGAIN_SECONDS if last and last.fault else EVERY_SECONDS)
 
 
 async def _look(provider: Looks) -> None:
-    part = outside.provider(provider.name)
+    part = dependency_health.provider(provider.name)
     try:
         await provider.look()
     except Away as error:
-        outside.fails(part, error.reason)
+        dependency_health.fails(part, error.reason)
     else:
-        outside.works(part)
+        dependency_health.works(part)

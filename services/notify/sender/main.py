@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import asyncio
 
-from chassis import logs, settings, starts
-from chassis.database import Database
-from chassis.listening import Listener
+from chassis.config import settings
+from chassis.db import startup_log
+from chassis.db.database import Database
+from chassis.db.pg_listener import Listener
+from chassis.observability import logs
 from contracts import security
 from services.notify.api import open_api
 from services.notify.bounces.reader import BounceReader
@@ -89,5 +91,5 @@ async def run(database: Database, configuration: SenderSettings) -> None:
 def main() -> None:
     logs.configure("sender-notify")
     configuration = settings.load(SenderSettings)
-    starts.note_start(SenderSettings, "notify")
+    startup_log.note_start(SenderSettings, "notify")
     asyncio.run(run(Database(settings.database_url("notify"), _CONNECTIONS), configuration))

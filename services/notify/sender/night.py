@@ -9,7 +9,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis import clock
+from chassis.util import clock
 from services.notify.choices.domain import QuietHours
 from services.notify.choices.topics import ACTION, BY_ITSELF, DIGEST, DIGESTS, OWN_ACTS, URGENT, WORK_DIGEST, topic_of
 from services.notify.deliveries import NEWS

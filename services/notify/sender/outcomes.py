@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from chassis import clock
+from chassis.util import clock
 from services.notify.channels.base import Away, NotSent, Refused, TextRefused, Unanswered, Underway
 from services.notify.deliveries import FAILED, NEWS, OF_ACCOUNTS, PENDING, SENT, TEXT_REFUSED, TEXT_SECONDS
 from services.notify.domain import EXTRA_CHANNELS

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 
 REST_SECONDS = (1, 2, 5, 10, 30)
 """For how many seconds a provider that does not work gets no messages: the first time, the second time, and so on. The

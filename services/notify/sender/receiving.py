@@ -6,7 +6,7 @@ import asyncio
 import logging
 from collections.abc import Sequence
 
-from chassis.database import Database
+from chassis.db.database import Database
 from contracts.errors import ServiceUnavailable
 from services.notify import receipts
 from services.notify.channels.base import Receipt

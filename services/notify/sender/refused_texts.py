@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.notify import metrics
 from services.notify.channels.base import HasTemplates, Message, NotSent, Provider, TextRefused, Unexplained
 

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 import httpx2
 
-from chassis import clock
+from chassis.util import clock
 from services.notify.api import Api
 
 log = logging.getLogger(__name__)

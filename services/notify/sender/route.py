@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from chassis import outside
+from chassis.observability import dependency_health
 from services.notify.channels.base import (
     AccountRefused,
     Away,
@@ -109,13 +109,13 @@ class Route:
         self.texts.require_taken(said)
         self._probing.add(provider.name)
         try:
-            with outside.timed(outside.provider(provider.name), (Away, Interrupted)):
+            with dependency_health.timed(dependency_health.provider(provider.name), (Away, Interrupted)):
                 reference = await provider.send(message)
         except NotSent as error:
             raise self.texts.judge(said, message, error) from error
         finally:
             self._probing.discard(provider.name)
-        outside.works(outside.provider(provider.name))
+        dependency_health.works(dependency_health.provider(provider.name))
         self.texts.take(said)
         self._interrupted[provider.name] = 0
         self._refused.pop(provider.name, None)
@@ -138,7 +138,7 @@ class Route:
         else:
             is_away = isinstance(error, Away | RefusesAll) and not isinstance(error, Resting)
         if is_away:
-            outside.fails(outside.provider(name), error.reason)
+            dependency_health.fails(dependency_health.provider(name), error.reason)
             # changed at once, so that the other messages of this process do not try this provider, too
             condition = self.conditions[name]
             self.conditions[name] = replace(condition, failures=condition.failures + 1, rests_for=1.0)

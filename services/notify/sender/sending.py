@@ -22,9 +22,10 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 
-from chassis import clock, context, failpoints, statusz
-from chassis.database import Database, Session
-from chassis.sending import POLL_SECONDS, SECONDS_EACH, Sending
+from chassis.db.database import Database, Session
+from chassis.observability import statusz
+from chassis.runtime.delivery_worker import POLL_SECONDS, SECONDS_EACH, Sending
+from chassis.util import clock, failpoints, request_context
 from services.notify import metrics
 from services.notify.api import ApiUnavailable
 from services.notify.channels.base import (
@@ -235,7 +236,7 @@ class DeliverySender(Sending[Claim, Attempt]):
 
     async def send(self, message: Claim) -> Attempt:
         # each message has a task of its own, so this is set for this message only
-        context.enter(message.correlation_id, None)
+        request_context.enter(message.correlation_id, None)
         failpoints.reach("notify.claimed")
         claim = message
         try:

@@ -6,7 +6,7 @@ from typing import Annotated, Self
 
 from pydantic import AfterValidator, Field, SecretStr, model_validator
 
-from chassis.settings import TimeZone
+from chassis.config.settings import TimeZone
 from services.notify.api import ApiSettings
 from services.notify.bounces.mailbox import BounceSettings
 from services.notify.channels.aliyun import AliyunSettings

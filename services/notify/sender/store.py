@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from sqlalchemy import text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from services.notify.choices.topics import DIGESTS, ENDED_BY
 from services.notify.deliveries import is_over, settle_listed
 from services.notify.domain import SMS

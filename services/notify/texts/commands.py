@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from sqlalchemy import text as statement
 
-from chassis.database import Session
+from chassis.db.database import Session
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 from services.notify.channels.sms_parts import split

@@ -7,7 +7,7 @@ import threading
 import time
 from collections.abc import Callable, Mapping
 
-from chassis.database import Database
+from chassis.db.database import Database
 from services.notify.texts import store
 from services.notify.texts.store import EVERYWHERE, Text
 

@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from nameko.extensions import DependencyProvider
 
-from chassis.extensions import ServiceDatabase
-from chassis.rpc import rpc
-from chassis.service import Service
+from chassis.runtime.extensions import ServiceDatabase
+from chassis.runtime.rpc import rpc
+from chassis.runtime.service import Service
 from contracts.errors import ServiceError
 from services.notify import told
 from services.notify.directory import directory_of

@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 EVERYWHERE = ""
 """The value of `channel` for a text that is used on all channels that have none of their own."""

@@ -16,8 +16,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis import context, typed_codes
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.util import readable_codes, request_context
 from services.rating.encounters.said import Said
 from services.rating.opinion import Opinion
 
@@ -75,13 +75,13 @@ def apart_from_request() -> Iterator[None]:
 
     The ids of the present request must not be used, because the gateway's log has them next to the number of the case.
     """
-    correlation = context.correlation_id.set(secrets.token_hex(16))
-    trace = context.traceparent.set(context.next_traceparent(None))
+    correlation = request_context.correlation_id.set(secrets.token_hex(16))
+    trace = request_context.traceparent.set(request_context.next_traceparent(None))
     try:
         yield
     finally:
-        context.traceparent.reset(trace)
-        context.correlation_id.reset(correlation)
+        request_context.traceparent.reset(trace)
+        request_context.correlation_id.reset(correlation)
 
 
 def add(session: Session, rating: AnonymousRating, code_hash: str) -> None:
@@ -119,7 +119,7 @@ def opinion_of(rating: AnonymousRating, channel: str) -> Opinion:
 
 
 def hash_of(code: str) -> str:
-    return hashlib.sha256(typed_codes.read(code).encode()).hexdigest()
+    return hashlib.sha256(readable_codes.read(code).encode()).hexdigest()
 
 
 def values_of(rating: AnonymousRating) -> dict[str, Any]:

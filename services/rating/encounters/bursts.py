@@ -20,8 +20,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.limits import Rule
+from chassis.db.database import Session
+from chassis.db.rate_limits import Rule
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating.domain import SCORES, is_name
 from services.rating.encounters.domain import CHANGEABLE

@@ -7,8 +7,9 @@ from dataclasses import asdict, replace
 from datetime import timedelta
 from typing import Any
 
-from chassis import outbox, schedule
-from chassis.schedule import Due
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated
@@ -42,7 +43,7 @@ def invite_to_rate(tx: Transaction, envelope: Envelope) -> None:
     elif not store.is_unrated(tx.session, case.number):
         return
     remind_at = tx.now + timedelta(days=tx.settings.rating_reminder_days)
-    schedule.at(tx.session, remind_at, REMINDER, case.number, {"channel": envelope.channel})
+    scheduled_events.at(tx.session, remind_at, REMINDER, case.number, {"channel": envelope.channel})
     defaults.plan(tx, case)
 
 
@@ -51,7 +52,7 @@ def wait_for_decision(tx: Transaction, envelope: Envelope) -> None:
     when it is decided again."""
     reopened = envelope.data
     assert isinstance(reopened, CaseReopened)  # noqa: S101 - on_event selects by type
-    schedule.cancel(tx.session, REMINDER, reopened.number)
+    scheduled_events.cancel(tx.session, REMINDER, reopened.number)
     defaults.pause(tx, _rated_case(reopened))
 
 
@@ -85,7 +86,7 @@ def rate_case(tx: Transaction, case: dict[str, Any], score: object, comment: obj
 def save_closing(tx: Transaction, case: RatedCase, score: int, comment: str | None) -> None:
     """Save the rating of a closed case, and add the event about it. Raise `CaseAlreadyRated` if the case has a rating
     already."""
-    schedule.cancel(tx.session, REMINDER, case.number)
+    scheduled_events.cancel(tx.session, REMINDER, case.number)
     defaults.cancel(tx, case.number)
     if waiting.is_rated(tx, case.number):
         raise CaseAlreadyRated(case.number)

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from dataclasses import asdict, replace
 from typing import Any
 
-from chassis import outbox
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.messaging import outbox
 from contracts.encounters import is_encounter
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted, RatingStands

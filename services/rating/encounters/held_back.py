@@ -18,7 +18,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.sealing import Seal
+from chassis.crypto.encryption import Seal
 from services.rating.encounters.waiting import Waiting, values_of, waiting_of
 from services.rating.transaction import Transaction
 

@@ -12,9 +12,10 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis import context, limits
-from chassis.database import Session
-from chassis.limits import Bucket, Rule
+from chassis.db import rate_limits
+from chassis.db.database import Session
+from chassis.db.rate_limits import Bucket, Rule
+from chassis.util import request_context
 from services.rating.encounters import bursts
 from services.rating.encounters.anonymity import new_id
 from services.rating.opinion import Opinion
@@ -82,7 +83,7 @@ def find_pressure(tx: Transaction, opinion: Opinion, origin: Origin) -> list[Pre
     """Return the signs of pressure in a new rating: a clerk's browser has sent it, or one window or browser has sent
     many."""
     found = [Pressure(CLERKS_BROWSER)] if origin.is_clerks else []
-    return found + [Pressure(rule.name) for rule in limits.take(tx.session, _buckets(tx, opinion, origin), tx.now)]
+    return found + [Pressure(rule.name) for rule in rate_limits.take(tx.session, _buckets(tx, opinion, origin), tx.now)]
 
 
 def find_raised(score: int, score_before: int) -> list[Pressure]:
@@ -124,10 +125,10 @@ def _buckets(tx: Transaction, opinion: Opinion, origin: Origin) -> Iterator[Buck
         yield Bucket(OF_BROWSER, _hash(origin.browser))
     if opinion.place and origin.is_new:
         yield Bucket(bursts.WITHOUT_COOKIE, _hash(opinion.place))
-    if opinion.place and (address := context.address.get()):
+    if opinion.place and (address := request_context.address.get()):
         # with a secret, because all addresses could be tried to find the one behind a plain hash
         secret = tx.settings.rpc_secret.get_secret_value()
-        from_there = f"{opinion.place} {limits.subscriber(address)}"
+        from_there = f"{opinion.place} {rate_limits.subscriber(address)}"
         yield Bucket(bursts.OF_ADDRESS, hmac.digest(secret.encode(), from_there.encode(), "sha256").hex())
 
 

@@ -7,8 +7,8 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
 from contracts.actors import Actor
 from contracts.regions import area_of, is_competent
 from services.rating.encounters.anonymity import COLUMNS, AnonymousRating, rating_of

@@ -14,9 +14,10 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis import recently, typed_codes
-from chassis.areas import in_area
-from chassis.paging import decode, page, require_limit
+from chassis.db import deduplication
+from chassis.domain.region_filter import in_area
+from chassis.util import readable_codes
+from chassis.util.pagination import decode, page, require_limit
 from contracts import typed
 from contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of, is_competent
@@ -69,7 +70,9 @@ def add_place(tx: Transaction, name: Mapping[str, Any], region: object, hall: ob
     department = str(tx.actor.department)
     if not is_competent(tx.actor, department, where):
         raise InvalidInput([Fault(pointer="/region", rule="ownRegion", value=None)])
-    place = Place(typed_codes.new(), department, where, _require_text(hall, "/hall", MAX_CODE) if hall else None, names)
+    place = Place(
+        readable_codes.new(), department, where, _require_text(hall, "/hall", MAX_CODE) if hall else None, names
+    )
     values = {field: getattr(place, field) for field in Place.__slots__}
     tx.session.execute(_ADD, values | {"name": json.dumps(names)})
     return _view(place)
@@ -103,8 +106,8 @@ def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Or
         raise InvalidInput([Fault(pointer="/browser", rule="required", value=None)])
     said = require_said(given, VISIT, is_anonymous=True)
     pictures = require_pictures(given.get("pictures"))
-    key = recently.key_of("visit", visited.id, origin.browser, tx.today.isoformat())
-    if not recently.claim(tx.session, [key], _DAY, tx.now):
+    key = deduplication.key_of("visit", visited.id, origin.browser, tx.today.isoformat())
+    if not deduplication.claim(tx.session, [key], _DAY, tx.now):
         raise CaseAlreadyRated(visited.id)
     rating = anonymity.AnonymousRating(
         id=anonymity.new_id(),

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from chassis import typed_codes
+from chassis.util import readable_codes
 from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating.encounters import anonymity, bursts, store, waiting
 from services.rating.encounters.anonymity import AnonymousRating, opinion_of
@@ -47,7 +47,7 @@ def save(
 ) -> dict[str, Any]:
     """Save an anonymous rating of a service encounter or of a place. Return it with the code by which its author finds
     the department's answer. This code cannot be read again later."""
-    code, opinion = typed_codes.new(), opinion_of(rating, tx.actor.channel)
+    code, opinion = readable_codes.new(), opinion_of(rating, tx.actor.channel)
     found = find_pressure(tx, opinion, origin)
     burst = bursts.kind_in(each.kind for each in found)
     # an auditor looks at the whole burst, so its ratings need no marks of their own

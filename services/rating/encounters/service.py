@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis import clock, limits, recently
-from chassis.bus import on_event
-from chassis.database import Session
-from chassis.rpc import rpc
-from chassis.timer import timer
+from chassis.db import deduplication, rate_limits
+from chassis.db.database import Session
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import timer
+from chassis.util import clock
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.encounters import answers, bursts, commands, places, queries
@@ -68,5 +69,5 @@ class EncounterEntrypoints(RatingBase):
     def forget_tries(self) -> None:
         now = clock.now()
         with self.database.transaction() as session:
-            limits.remove_full(session, now)
-            recently.prune(session, now)
+            rate_limits.remove_full(session, now)
+            deduplication.prune(session, now)

@@ -12,8 +12,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.prepared import Prepared
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
 from contracts.encounters import CLOSING
 from services.rating.encounters.domain import Encounter, rating_id
 from services.rating.encounters.said import Said

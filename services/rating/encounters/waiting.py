@@ -16,7 +16,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.rating.encounters import anonymity
 from services.rating.encounters.anonymity import AnonymousRating
 from services.rating.encounters.marks import Pressure

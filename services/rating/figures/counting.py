@@ -31,8 +31,8 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import TextClause, text
 
-from chassis.database import Session
-from chassis.working_days import day_of
+from chassis.db.database import Session
+from chassis.domain.working_days import day_of
 from services.rating.matters.domain import Matter
 from services.rating.opinion import Opinion
 from services.rating.transaction import Transaction

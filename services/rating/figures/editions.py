@@ -17,7 +17,7 @@ from typing import Final
 
 from sqlalchemy import RowMapping, text
 
-from chassis.working_days import LOCAL
+from chassis.domain.working_days import LOCAL
 from services.rating.figures.asking import before
 from services.rating.figures.counting import SCORES, SERVED, STEPS, UNNAMED, Change, Place, count, publish
 from services.rating.transaction import Transaction

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.hiding import Hiding
+from chassis.domain.small_count_suppression import Hiding
 from contracts.errors import InvalidInput
 from services.rating import domain
 from services.rating.figures import store

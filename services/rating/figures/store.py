@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 from services.rating.figures.counting import FACTS, SCORES, UNNAMED
 
 COLUMNS: Final = ("month", "department", "region", "item", "hall", "window", "channel")

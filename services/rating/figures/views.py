@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row
 
-from chassis.hiding import Hiding, Share
+from chassis.domain.small_count_suppression import Hiding, Share
 from services.rating.domain import Figures
 from services.rating.figures.counting import BY_DEFAULT, SCORES, UNNAMED
 from services.rating.opinion import GOOD

@@ -11,10 +11,11 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from chassis import schedule, typed_codes
-from chassis.calendar_revisions import counted, counted_again, is_outdated, last_day
-from chassis.schedule import Due
-from chassis.working_days import count_days, end_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.deadline_recalculation import counted, counted_again, is_outdated, last_day
+from chassis.domain.working_days import count_days, end_of
+from chassis.util import readable_codes
 from contracts.errors import Fault, InvalidInput, NotFound, TextChanged
 from services.rating.matters import store
 from services.rating.matters.domain import ASKED, ASKER, DUE_SOON, UNTOLD, Entry, Matter, Step, require_text
@@ -25,7 +26,7 @@ from services.rating.transaction import Transaction
 def new_id() -> str:
     """Return a new id for a citizen's message or a rectification after a bad rating. It is short enough to be read out
     on the telephone. Knowing it gives no access, because readers are always checked."""
-    return typed_codes.new()
+    return readable_codes.new()
 
 
 def begin(tx: Transaction, matter: Matter, step: Step, *, role: str, text: str | None = None) -> Matter:
@@ -46,7 +47,7 @@ def lock(tx: Transaction, kind: str, matter_id: object) -> Matter:
     found = due = None
     if isinstance(matter_id, str) and matter_id.isascii() and matter_id.isprintable():
         # lock the limit's row first, because the handler of the limit locks them in this order
-        due = schedule.hold(tx.session, limit_of(kind), matter_id)
+        due = scheduled_events.hold(tx.session, limit_of(kind), matter_id)
         found = store.lock(tx.session, matter_id)
     if found is None or found.kind != kind:
         raise NotFound(kind, str(matter_id)[:64])
@@ -205,7 +206,7 @@ def _limited(tx: Transaction, matter: Matter, step: Step) -> Matter:
         due_on = tx.working_day(matter.region, days) if days else None
         is_untold = due_on is not None and matter.is_anonymous and tx.actor.role == "citizen"
         matter = replace(matter, due_on=UNTOLD if is_untold else due_on, due_stage=0)
-    schedule.cancel(tx.session, limit_of(matter.kind), matter.id)
+    scheduled_events.cancel(tx.session, limit_of(matter.kind), matter.id)
     if due_on is not None:
         _schedule_next(tx, matter, due_on, counted(tx.calendars, start, days))
     return matter
@@ -220,7 +221,7 @@ def _schedule_next(tx: Transaction, matter: Matter, due_on: date, data: dict[str
         at = max(at, end_of(tx.today)) if matter.due_stage == 0 else at
         data = counted_again(tx.calendars, tx.calendars.of(matter.region), data, due_on, tx.today)
         untold = {"due_on": due_on.isoformat()} if matter.due_on == UNTOLD else {}
-        schedule.at(tx.session, at, limit_of(matter.kind), matter.id, data | untold)
+        scheduled_events.at(tx.session, at, limit_of(matter.kind), matter.id, data | untold)
 
 
 def _next_moment(tx: Transaction, matter: Matter, due_on: date) -> datetime | None:

@@ -10,8 +10,9 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis import schedule, staff_posts
-from chassis.staff_posts import Post
+from chassis.db import scheduled_events
+from chassis.domain import staff_posts
+from chassis.domain.staff_posts import Post
 from contracts.errors import NotPermitted
 from contracts.regions import is_competent
 from services.rating.matters.domain import Matter
@@ -49,7 +50,7 @@ def give_back(tx: Transaction, account: str) -> None:
     if ids:
         tx.session.execute(_RELEASE, {"ids": ids[:BATCH], "account": account})
         # repeat this until no such matter is left
-        schedule.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
+        scheduled_events.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
 
 
 def require_at_work(tx: Transaction, action: str) -> None:

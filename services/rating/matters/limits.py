@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime
 
-from chassis.working_days import Calendar, add_days, end_of, start_of
+from chassis.domain.working_days import Calendar, add_days, end_of, start_of
 from services.rating.matters.domain import DUE_SOON, OVERDUE
 
 

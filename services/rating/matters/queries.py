@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any, Final
 
-from chassis.paging import decode, page, require_limit
+from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from contracts.regions import area_of

@@ -10,7 +10,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.transactions import with_next
+from chassis.db.pipelining import with_next
 from services.rating.matters.domain import Matter
 from services.rating.transaction import Transaction
 

@@ -10,8 +10,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
 from services.rating.matters.domain import Entry, Matter
 
 _COLUMNS: Final = tuple(field.name for field in fields(Matter))
@@ -40,8 +40,8 @@ _ENTRIES = text(
 class Work:
     """The filters for a list of open work: citizens' messages, or rectifications after bad ratings.
 
-    These are the department, the area (`chassis.areas`), and the officer to whom the work is assigned (`handler`), if
-    only theirs is wanted.
+    These are the department, the area (`chassis.domain.region_filter`), and the officer to whom the work is assigned
+    (`handler`), if only theirs is wanted.
     """
 
     kind: str

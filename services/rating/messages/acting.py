@@ -11,10 +11,10 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
-from chassis import schedule
-from chassis.calendar_revisions import counted, counted_again, is_outdated, last_day
-from chassis.schedule import Due
-from chassis.working_days import add_days, day_of, end_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.deadline_recalculation import counted, counted_again, is_outdated, last_day
+from chassis.domain.working_days import add_days, day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from contracts.events import (
@@ -73,7 +73,7 @@ def act_on_message(
     details = details or {}
     if action in ("ask", "close") and is_name(message_id):
         # cancel the event before the message is locked, because the event's handler locks them in this order
-        schedule.cancel(tx.session, SILENCE, str(message_id))
+        scheduled_events.cancel(tx.session, SILENCE, str(message_id))
     if action == "merge":
         # if two messages are merged into each other at the same time, the two transactions would wait for each other
         # forever
@@ -111,7 +111,7 @@ def count_silence_anew(tx: Transaction, matter: Matter, due: Due) -> datetime:
     calendar, before = tx.calendars.of(matter.region), day_of(due.due_at) - timedelta(days=1)
     last = last_day(calendar, due.data, before, tx.today, may_move_back=False)
     data = counted_again(tx.calendars, calendar, due.data, last, tx.today)
-    schedule.at(tx.session, end_of(last), SILENCE, matter.id, data)
+    scheduled_events.at(tx.session, end_of(last), SILENCE, matter.id, data)
     return end_of(last)
 
 
@@ -136,7 +136,9 @@ def _stop_waiting(acting: Acting) -> None:
     tx, matter, message = acting.tx, acting.matter, acting.message
     store.save(tx.session, replace(message, merged_into=None, own_due_on=None))
     if message.merged_into is not None:
-        schedule.at(tx.session, tx.now, SEPARATED, f"{matter.id} {matter.sequence}", {"from": message.merged_into})
+        scheduled_events.at(
+            tx.session, tx.now, SEPARATED, f"{matter.id} {matter.sequence}", {"from": message.merged_into}
+        )
 
 
 def _with_own_limit(matter: Matter, message: Message) -> Message:
@@ -169,7 +171,7 @@ def _answer(acting: Acting) -> None:
         answered = _take(tx, matter, "answer", acting.step, acting.text)
         days = tx.settings.message_silence_days
         silent = end_of(tx.working_day(matter.region, days))
-        schedule.at(tx.session, silent, SILENCE, matter.id, counted(tx.calendars, tx.today, days))
+        scheduled_events.at(tx.session, silent, SILENCE, matter.id, counted(tx.calendars, tx.today, days))
         tell(tx, answered, MessageAnswered)
 
 

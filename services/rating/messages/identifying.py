@@ -10,7 +10,7 @@ import unicodedata
 from collections.abc import Iterable
 from typing import Final
 
-from chassis.masking.numbers import find_in_groups
+from chassis.domain.masking.numbers import find_in_groups
 from contracts.id_numbers import id_number
 
 ID_NUMBER, NUMBER, ADDRESS, NAME = "id-number", "number", "address", "name"
@@ -21,7 +21,7 @@ _ADDRESS: Final = re.compile(
     r"[^\s@,，。;；:：]+@[^\s@,，。;；]+\.[A-Za-z]{2,}|(?:微信|QQ|qq|WeChat)号?[:： ]*[\w-]{5,}"
 )
 
-# `chassis.masking` finds Chinese names, in texts of any language
+# `chassis.domain.masking` finds Chinese names, in texts of any language
 _ENGLISH_NAMES: Final = (
     re.compile(r"\b(?:Mr|Mrs|Ms|Miss|Dr)\b\.? ?[A-Z][\w'-]+(?: [A-Z][\w'-]+)?"),
     re.compile(r"\b[Mm]y name is [A-Z][\w'-]+(?: [A-Z][\w'-]+)?"),

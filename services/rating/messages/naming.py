@@ -1,7 +1,7 @@
 """Shows officers the names in a text before they publish it.
 
-A process of its own finds them (`chassis.masking`), which takes half a second. So it only runs if the officer may
-publish the message now, never in a transaction, and once for the same texts.
+A process of its own finds them (`chassis.domain.masking`), which takes half a second. So it only runs if the officer
+may publish the message now, never in a transaction, and once for the same texts.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from contextlib import AbstractContextManager
 from functools import lru_cache
 from typing import Any, Final
 
-from chassis import masking
+from chassis.domain import masking
 from contracts.errors import Fault, InvalidInput, ServiceUnavailable
 from services.rating.messages import queries
 from services.rating.messages.identifying import NAME

@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 from itertools import groupby
 from typing import Any, Final
 
-from chassis import schedule
-from chassis.paging import decode, page, require_limit
-from chassis.working_days import day_of
+from chassis.db import scheduled_events
+from chassis.domain.working_days import day_of
+from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of, is_within
@@ -241,7 +241,7 @@ def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
 def _closes_on(tx: Transaction, matter: Matter) -> str | None:
     """Return the last day on which the writer can reply to an answered message. After this day, the message is
     closed."""
-    closes_at = schedule.time_of(tx.session, SILENCE, matter.id) if matter.status == domain.ANSWERED else None
+    closes_at = scheduled_events.time_of(tx.session, SILENCE, matter.id) if matter.status == domain.ANSWERED else None
     return None if closes_at is None else (day_of(closes_at) - timedelta(days=1)).isoformat()
 
 

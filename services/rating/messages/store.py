@@ -11,8 +11,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.areas import in_area
-from chassis.database import Session
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
 from services.rating.matters.domain import Matter
 from services.rating.messages.domain import Message
 

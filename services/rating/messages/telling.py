@@ -5,7 +5,7 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.events import MessageEscalated, MessageEvent
 from services.rating.matters.domain import OVERDUE, Matter
 from services.rating.transaction import Transaction

@@ -10,9 +10,9 @@ from dataclasses import asdict
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import limits
-from chassis.database import Session
-from chassis.limits import Bucket, Rule
+from chassis.db import rate_limits
+from chassis.db.database import Session
+from chassis.db.rate_limits import Bucket, Rule
 from contracts.envelope import Envelope
 from contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
 from contracts.events import AccountsJoined, MessageReceived
@@ -117,9 +117,9 @@ def _write(
 
 def require_tries(tx: Transaction, writer: str) -> None:
     """Count one more message or question of this writer. Raise `TooManyAttempts` if they have reached the limit."""
-    refused = limits.take(tx.session, [Bucket(WRITING, hashlib.sha256(writer.encode()).hexdigest())], tx.now)
+    refused = rate_limits.take(tx.session, [Bucket(WRITING, hashlib.sha256(writer.encode()).hexdigest())], tx.now)
     if refused:
-        limits.reached.labels(WRITING.name).inc()
+        rate_limits.reached.labels(WRITING.name).inc()
         raise TooManyAttempts(WRITING.seconds)
 
 

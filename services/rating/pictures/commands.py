@@ -13,8 +13,9 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis import context, limits
-from chassis.limits import Bucket, Rule
+from chassis.db import rate_limits
+from chassis.db.rate_limits import Bucket, Rule
+from chassis.util import request_context
 from contracts.actors import SYSTEM_SUBJECT
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from contracts.files import MAX_BYTES, PICTURES
@@ -40,9 +41,9 @@ def begin(tx: Transaction) -> dict[str, Any]:
     if actor.act is not None or (actor.subject and actor.subject == actor.client):
         # opinions and questions are personal, so nobody can add pictures for somebody else
         raise NotPermitted("add_picture")
-    sender = actor.subject or limits.subscriber(context.address.get() or "")
-    if limits.take(tx.session, [Bucket(SENDING, hashlib.sha256(sender.encode()).hexdigest())], tx.now):
-        limits.reached.labels(SENDING.name).inc()
+    sender = actor.subject or rate_limits.subscriber(request_context.address.get() or "")
+    if rate_limits.take(tx.session, [Bucket(SENDING, hashlib.sha256(sender.encode()).hexdigest())], tx.now):
+        rate_limits.reached.labels(SENDING.name).inc()
         raise TooManyAttempts(SENDING.seconds)
     picture = str(uuid.uuid4())
     store.add(tx.session, picture, tx.now)

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 UNUSED_FOR: Final = timedelta(days=1)
 """How long an uploaded picture may wait until a rating or message uses it. After that it is removed."""

@@ -14,9 +14,10 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis import outbox, schedule
-from chassis.schedule import Due
-from chassis.working_days import start_of
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import start_of
+from chassis.messaging import outbox
 from contracts.events import RaterAsked
 from services.rating.figures.asking import before
 from services.rating.matters import commands as matters
@@ -71,7 +72,7 @@ def ask_again(tx: Transaction) -> None:
             groups.add((str(matter.department), matter.region, month))
     people = _list_served(tx, groups) if groups else []
     for place in range(0, len(people), AT_ONCE):
-        schedule.at(tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[place : place + AT_ONCE]})
+        scheduled_events.at(tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[place : place + AT_ONCE]})
 
 
 def tell(tx: Transaction, due: Due) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.schedule import Due
+from chassis.db.scheduled_events import Due
 from contracts.errors import ActionNotAllowed, NotFound
 from services.rating.matters import commands as matters
 from services.rating.matters.domain import (

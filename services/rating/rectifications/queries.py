@@ -6,7 +6,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from chassis.working_days import add_days
+from chassis.domain.working_days import add_days
 from contracts.errors import NotFound
 from services.rating import domain as ratings
 from services.rating import looks

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.database import Session
-from chassis.rpc import rpc
-from chassis.schedule import Due
-from chassis.timer import on_due
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.rectifications import asking_again, commands, queries
 

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
+from chassis.db.database import Session
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from __future__ import annotations
 import uuid
 from typing import Final
 
-from chassis import outbox
+from chassis.messaging import outbox
 from contracts.events import (
     RectificationAnswered,
     RectificationAppealed,

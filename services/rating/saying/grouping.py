@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from chassis.everyday_words import has_praise, known, sentences_of, topics_in
-from chassis.masking import HIDDEN
+from chassis.domain.masking import HIDDEN
+from chassis.domain.topic_keywords import has_praise, known, sentences_of, topics_in
 from contracts.regions import significant
 
 RATINGS, MESSAGES = "ratings", "messages"
@@ -98,7 +98,8 @@ def group(said: Iterable[Said], fewest: int = FEWEST) -> list[Group]:
             everywhere[each.department, each.about].append(voice)
     found: list[Group] = []
     for scope, voices in scopes.items():
-        # what has no region belongs to the whole department, so each of its offices sees it (`chassis.areas`)
+        # what has no region belongs to the whole department, so each of its offices sees it
+        # (`chassis.domain.region_filter`)
         shared = everywhere[scope.department, scope.about] if scope.area else []
         found += _groups_of(scope, [*voices, *shared], fewest)
     return found

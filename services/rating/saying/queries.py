@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from sqlalchemy import Row
 
-from chassis.everyday_words import known
-from chassis.hiding import Hiding
-from chassis.paging import decode, encode, require_limit
+from chassis.domain.small_count_suppression import Hiding
+from chassis.domain.topic_keywords import known
+from chassis.util.pagination import decode, encode, require_limit
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of

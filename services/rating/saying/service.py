@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.timer import timer
+from chassis.runtime.timer import timer
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.saying import queries, working
 

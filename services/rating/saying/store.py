@@ -8,8 +8,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.database import Session
-from chassis.working_days import start_of
+from chassis.db.database import Session
+from chassis.domain.working_days import start_of
 from services.rating.figures.asking import before
 from services.rating.messages.domain import WITHDRAWN
 from services.rating.saying.grouping import MESSAGES, RATINGS, Group, Said, Scope

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.working_days import day_of
+from chassis.domain.working_days import day_of
 from contracts.regions import is_competent
 from services.rating import looks
 from services.rating.domain import may_see

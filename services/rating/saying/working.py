@@ -13,9 +13,9 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis import recently
-from chassis.masking import mask
-from chassis.working_days import day_of
+from chassis.db import deduplication
+from chassis.domain.masking import mask
+from chassis.domain.working_days import day_of
 from services.rating.figures.asking import MONTHS, before
 from services.rating.saying import store
 from services.rating.saying.grouping import FEWEST, group
@@ -74,7 +74,7 @@ def _claim(tx: Transaction, day: date) -> date | None:
         month = before(present, back)
         last = min(day, before(month, -1) + timedelta(days=_LATE_DAYS - 1))
         if month not in done or done[month] < last:
-            key = recently.key_of("said", month.isoformat(), day.isoformat())
-            if recently.claim(tx.session, [key], _TRY_AGAIN, tx.now):
+            key = deduplication.key_of("said", month.isoformat(), day.isoformat())
+            if deduplication.claim(tx.session, [key], _TRY_AGAIN, tx.now):
                 return month
     return None

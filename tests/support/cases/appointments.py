@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from sqlalchemy import text
 
-from chassis.schedule import Due
+from chassis.db.scheduled_events import Due
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from services.cases import commands

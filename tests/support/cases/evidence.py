@@ -8,7 +8,7 @@ from functools import partial
 
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.cases import commands
 from services.cases.application import Application
@@ -88,7 +88,7 @@ class Hall:
         """Run everything that is scheduled for cases up to the time `at`, as the service does. So time limits that end
         before then pass."""
         handler = partial(self._pass_limit, at)
-        while schedule.run_due(self.database, "cases", LIMIT, handler, at) == schedule.BATCH:
+        while scheduled_events.run_due(self.database, "cases", LIMIT, handler, at) == scheduled_events.BATCH:
             pass
 
     def _pass_limit(self, at, session, due):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases import store as cases
@@ -96,7 +96,7 @@ class Family(Birth):
         def pass_time(session, due):
             timing.pass_time(transaction(session, now=at, catalogue=CATALOGUE), due)
 
-        while schedule.run_due(self.database, "cases", timing.CLOCK, pass_time, at) == schedule.BATCH:
+        while scheduled_events.run_due(self.database, "cases", timing.CLOCK, pass_time, at) == scheduled_events.BATCH:
             pass
 
     def recheck(self):

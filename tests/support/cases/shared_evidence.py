@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
 from services.cases import commands
@@ -174,7 +174,7 @@ class Birth:
             evidence.pass_limit(transaction(session, now=at), due)
 
         for name, handler in ((LEFT, ask_for_next), (LIMIT, pass_limit)):
-            while schedule.run_due(self.database, "cases", name, handler, at) == schedule.BATCH:
+            while scheduled_events.run_due(self.database, "cases", name, handler, at) == scheduled_events.BATCH:
                 pass
 
     def history(self, item):

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from sqlalchemy import text
 
-from chassis import history
+from chassis.messaging import event_history
 from contracts.actors import Actor
 from services.cases import commands
 from services.cases import store as case_store
@@ -55,8 +55,8 @@ class Office:
         """Mark the department's events as published at the time `at`, as the relay does. They get positions in the
         order of their ids."""
         month = at.astimezone(UTC).date().replace(day=1)
-        if self.session.scalar(text("SELECT to_regclass(:name) IS NULL"), {"name": history.partition(month)}):
-            for statement in history.make_partition(month):
+        if self.session.scalar(text("SELECT to_regclass(:name) IS NULL"), {"name": event_history.partition(month)}):
+            for statement in event_history.make_partition(month):
                 self.session.connection.cursor().execute(statement)
         rows = self.session.execute(
             text("SELECT id FROM outbox WHERE position IS NULL AND routing_key LIKE '%.' || :d || '.%' ORDER BY id"),

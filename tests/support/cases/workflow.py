@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.calendars import WEEKDAYS_EVERYWHERE
+from chassis.db import scheduled_events
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases.application import Application
@@ -68,7 +68,7 @@ class Work:
         def handle(session, due):
             timing.pass_time(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE, rules=RULES), due)
 
-        return schedule.run_due(self.database, "cases", timing.CLOCK, handle, now)
+        return scheduled_events.run_due(self.database, "cases", timing.CLOCK, handle, now)
 
     def next_at(self, number):
         with self.database.transaction() as session:

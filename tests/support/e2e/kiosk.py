@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from chassis.database import Database
+from chassis.db.database import Database
 from cli.demo import PASSWORD
 from contracts.actors import Actor
 from services.identity import registering

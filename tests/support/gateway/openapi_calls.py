@@ -8,8 +8,8 @@ from typing import Any
 
 import httpx2
 
-from chassis.database import Database
-from chassis.service import ANONYMOUS
+from chassis.db.database import Database
+from chassis.runtime.service import ANONYMOUS
 from gateway.rpc.calls import Call
 from services.cases.service import CasesService
 from services.cases.settings import CasesSettings

@@ -12,8 +12,8 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
-from chassis.direct_calls import PATH, secret_of, serve_calls
-from chassis.http import serve
+from chassis.observability.http_server import serve
+from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from gateway.rpc.calls import Call, result_of
 from gateway.rpc.direct import Direct
 from services.identity.notices.questions import Questions

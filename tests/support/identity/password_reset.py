@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import select, text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.errors import NotFound, SignInRefused
 from services.identity.codes import queries as code_queries
@@ -91,7 +91,7 @@ class Owner:
         def handler(session: Any, due: Any) -> None:
             waiting.on_ready(self.driver.tx(session), due)
 
-        return schedule.run_due(self.driver.database, "identity", waiting.READY, handler, self.driver.now)
+        return scheduled_events.run_due(self.driver.database, "identity", waiting.READY, handler, self.driver.now)
 
     def told(self) -> list[dict[str, Any]]:
         """Return the notices about the security of the account that this person gets, in their order."""

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.notify.bulletins import commands, content, files, queries
 from services.notify.bulletins.public import Wanted
@@ -56,7 +56,7 @@ class Office:
 
     def run_due(self, now):
         handler = lambda session, due: commands.publish(session, due, now)  # noqa: E731
-        schedule.run_due(self.database, "notify", commands.PUBLISH, handler, now)
+        scheduled_events.run_due(self.database, "notify", commands.PUBLISH, handler, now)
 
     def listed(self, **wanted):
         found = Wanted(**{"department": self.name} | wanted)

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis import schedule
+from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.rating.matters import commands as matters
 from services.rating.messages import acting, queries, writing
@@ -71,8 +71,8 @@ class Hall:
         def separate(session, due):
             acting.restore_limit(rating_transaction(session, now=self.now), due)
 
-        schedule.run_due(self.database, "rating", acting.SEPARATED, separate, self.now)
+        scheduled_events.run_due(self.database, "rating", acting.SEPARATED, separate, self.now)
         for _ in range(days):
             self.now += DAY
-            schedule.run_due(self.database, "rating", "message-limit", reach, self.now)
-            schedule.run_due(self.database, "rating", acting.SILENCE, be_silent, self.now)
+            scheduled_events.run_due(self.database, "rating", "message-limit", reach, self.now)
+            scheduled_events.run_due(self.database, "rating", acting.SILENCE, be_silent, self.now)

@@ -8,8 +8,8 @@ from datetime import UTC, date, datetime, timedelta
 
 from sqlalchemy import text
 
-from chassis import schedule
-from chassis.calendars import WEEKDAYS_EVERYWHERE
+from chassis.db import scheduled_events
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
 from services.rating import following
@@ -88,7 +88,7 @@ class Office:
 
         for _ in range(days):
             self.now += DAY
-            schedule.run_due(self.database, "rating", commands.LIMIT, reach, self.now)
+            scheduled_events.run_due(self.database, "rating", commands.LIMIT, reach, self.now)
 
     def figures(self):
         """Return how many steps of rectifications are counted for the department, by their kinds. Those that are 0 are

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from chassis.elsewhere import Matter
+from chassis.domain.service_referrals import Matter
 from services.cases.catalogue.search.acts import EVERY_ACT, acts_in
 from services.cases.catalogue.search.synonyms import synonyms_of
 from services.cases.catalogue.search.words import fold, fold_code, initials, is_chinese, syllables

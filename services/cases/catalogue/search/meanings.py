@@ -12,7 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 from services.cases.catalogue.search.words import is_chinese, syllables, without_stop_words
 
 _OLD_AGE: Final = re.compile("(?:[6-9][0-9]|[六七八九]十[一二三四五六七八九多几]?) ?(?:周?岁|了)")

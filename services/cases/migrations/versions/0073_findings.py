@@ -5,7 +5,7 @@ The cases that exist are counted in the background, the newest first. `older` is
 
 from alembic import op
 
-from chassis import history
+from chassis.messaging import event_history
 
 revision = "0073"
 down_revision = "0072"
@@ -49,7 +49,7 @@ def upgrade() -> None:
         """
     )
     # every case number is smaller than this one
-    op.execute(f"INSERT INTO findings_counted (position, older) SELECT ({history.LAST_POSITION}), '99'")
+    op.execute(f"INSERT INTO findings_counted (position, older) SELECT ({event_history.LAST_POSITION}), '99'")
 
 
 def downgrade() -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 from alembic import op
 from sqlalchemy import text
 
-from chassis import yaml_files
+from chassis.util import yaml_files
 
 revision = "0023"
 down_revision = "0022"

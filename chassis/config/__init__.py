@@ -1,0 +1,1 @@
+"""Settings, their fingerprints and hardening checks."""

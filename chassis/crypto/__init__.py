@@ -1,0 +1,1 @@
+"""Cryptography: encryption at rest, DPoP and format-preserving encryption."""

@@ -1,0 +1,1 @@
+"""PostgreSQL: connections, scheduled events, rate limits and key rotation."""

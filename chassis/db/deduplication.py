@@ -1,0 +1,73 @@
+"""Remembers what was done recently, so that it is not repeated too soon. Whoever does something first claims a key for
+it.
+
+A key that was claimed stays taken until its time is over. If two transactions claim the same key, the second one waits
+for the first. If the first one is rolled back, the second one gets the key.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from sqlalchemy import text
+
+from chassis.db.database import Session, after_commit
+from chassis.db.prepared_statements import Prepared
+from chassis.util.clock import WRONG
+
+_CLAIMED = "claimed"
+_MOST_KNOWN = 1_000
+"""How many claimed keys a connection remembers."""
+
+# a key that is still taken costs a read and no write. The keys are ordered, so that two claims of many keys do not wait
+# for each other
+_CLAIM = Prepared(
+    "claim_keys",
+    """
+    INSERT INTO recently (key, until)
+    SELECT wanted.key, :until FROM unnest(CAST(:keys AS bytea[])) AS wanted (key)
+    WHERE NOT EXISTS (
+        SELECT FROM recently WHERE recently.key = wanted.key AND recently.until > :now AND recently.until <= :latest
+    )
+    ORDER BY wanted.key
+    ON CONFLICT (key) DO UPDATE SET until = excluded.until WHERE recently.until <= :now OR recently.until > :latest
+    RETURNING key
+    """,
+)
+_PRUNE = text("DELETE FROM recently WHERE until <= :now")
+
+
+def key_of(*parts: str) -> bytes:
+    """Return a key of fixed length for these texts. It is a hash, so somebody who reads it in the table learns
+    nothing."""
+    return hashlib.sha256("\x1f".join(parts).encode("utf-8", "surrogatepass")).digest()
+
+
+def claim(session: Session, keys: Iterable[bytes], window: timedelta, now: datetime) -> set[bytes]:
+    """Claim keys, so that nobody else can claim them within `window`. Return those that were free.
+
+    Each connection remembers the keys that it has claimed, and does not ask for them while they are taken. So somebody
+    who opens the same page again and again causes no transaction.
+
+    A key that is taken for longer than `window` was claimed while a clock was wrong, and is free.
+    """
+    latest = now + window + WRONG
+    known: dict[bytes, datetime] = session.info.setdefault(_CLAIMED, {})
+    asked = sorted(key for key in set(keys) if not (key in known and now < known[key] <= latest))
+    if not asked:
+        return set()
+    until = now + window
+    values = {"keys": asked, "until": until, "now": now, "latest": latest}
+    claimed = {bytes(key) for key in _CLAIM.execute(session, values).scalars()}
+    if claimed:
+        if len(known) >= _MOST_KNOWN:
+            known.clear()
+        # a transaction that fails claims nothing
+        after_commit(session, lambda: known.update(dict.fromkeys(claimed, until)))
+    return claimed
+
+
+def prune(session: Session, now: datetime) -> None:
+    session.execute(_PRUNE, {"now": now})

@@ -1,0 +1,213 @@
+"""The calendars of working days: the mainland with its make-up days, Hong Kong, Macao and Taiwan.
+
+The mainland's days off are announced each autumn for the next year. If the library does not have a year yet, it gives
+the legal holidays and weekends instead. Such a date is tentative. It is computed again when the year is known, from a
+newer library or from the override file.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from functools import lru_cache
+from importlib.metadata import version
+from itertools import count
+from pathlib import Path
+from typing import Any, Final, Protocol
+
+import holidays
+
+from chassis.domain.working_days import WEEKDAYS, Calendar
+from chassis.observability import metrics, statusz
+from chassis.util import clock, yaml_files
+from contracts import typed
+
+MAINLAND: Final = "CN"
+
+_ELSEWHERE: Final = {"71": "TW", "81": "HK", "82": "MO"}
+"""Regions outside the mainland: the first digits of their GB/T 2260 codes, each with the code of ISO 3166-1."""
+
+_OFFICES: Final = {"HK": "optional", "MO": "government"}
+"""The categories of days off that the holiday library has for public offices. Its default category is for employers."""
+
+_HALF: Final = "(Afternoon)"
+"""The end of the library's name for a day off that begins at noon. Offices are open on such a day, so it counts as a
+working day."""
+
+_SATURDAY: Final = 5
+
+
+class Calendars(Protocol):
+    """The calendars of working days for all regions.
+
+    - `digest`: a hash that changes when any day changes.
+    - `revision`: the number that the service's database gives to these calendars
+      (`chassis.domain.deadline_recalculation`). It is 0 until this process has read it.
+    """
+
+    digest: str
+    revision: int
+
+    def of(self, region: str) -> Calendar: ...
+
+
+class Everywhere:
+    """Uses the same calendar of working days for all regions."""
+
+    def __init__(self, calendar: Calendar, digest: str = "", revision: int = 0) -> None:
+        self._calendar = calendar
+        self.digest, self.revision = digest, revision
+
+    def of(self, region: str) -> Calendar:
+        return self._calendar
+
+
+WEEKDAYS_EVERYWHERE: Final = Everywhere(WEEKDAYS)
+
+
+@dataclass(frozen=True)
+class Override:
+    """Changes of a calendar that were announced: single days that are `off` or `working`. `years` are those for which
+    all days are known with these changes."""
+
+    years: frozenset[int] = frozenset()
+    off: frozenset[date] = frozenset()
+    working: frozenset[date] = frozenset()
+
+
+@dataclass(frozen=True)
+class Mainland:
+    override: Override = field(default_factory=Override)
+
+    def knows(self, year: int) -> bool:
+        # the library answers for any year, and knows its make-up days only if they are in this table
+        return year in self.override.years or year in _public_holidays(MAINLAND).special_public_holidays
+
+    def is_working(self, day: date) -> bool:
+        if day in self.override.off or day in self.override.working:
+            return day in self.override.working
+        return bool(_public_holidays(MAINLAND).is_working_day(day))
+
+
+@dataclass(frozen=True)
+class Elsewhere:
+    """The calendar of a region outside the mainland. Laws fix its days off, so every year is known. Single days may
+    still be announced."""
+
+    country: str
+    override: Override = field(default_factory=Override)
+
+    def knows(self, year: int) -> bool:
+        return True
+
+    def is_working(self, day: date) -> bool:
+        if day in self.override.off or day in self.override.working:
+            return day in self.override.working
+        if self.country in _OFFICES:
+            off = _public_holidays(self.country).get(day)
+            return day.weekday() < _SATURDAY and (off is None or _HALF in off)
+        # in Taiwan some days off are made up for on a Saturday
+        return bool(_public_holidays(self.country).is_working_day(day))
+
+
+class Remembered:
+    """A calendar that remembers the days that were looked up. Every case needs some dozens of the same days."""
+
+    def __init__(self, calendar: Calendar) -> None:
+        self.knows = calendar.knows
+        self.is_working = lru_cache(maxsize=10_000)(calendar.is_working)
+
+
+class Published:
+    """The calendars of all regions, as they were published: from the library and the override file."""
+
+    def __init__(self, file: Path | None = None) -> None:
+        overrides = read_overrides(file)
+        mainland = overrides.get(MAINLAND, Override())
+        self._mainland = Remembered(Mainland(mainland))
+        self._elsewhere = {
+            prefix: Remembered(Elsewhere(country, overrides.get(country, Override())))
+            for prefix, country in _ELSEWHERE.items()
+        }
+        self.digest = _digest_of(overrides)
+        self.revision = 0
+
+    def of(self, region: str) -> Calendar:
+        return self._elsewhere.get(region[:2], self._mainland)
+
+    def known_until(self) -> date:
+        """Return the last day of this or a later year up to which the days off of the mainland were announced."""
+        return date(next(year for year in count(_today().year) if not self._mainland.knows(year)) - 1, 12, 31)
+
+
+@lru_cache(maxsize=4)
+def published(file: Path | None) -> Calendars:
+    """Return the calendars that this process uses. The override file is read only once."""
+    calendars = Published(file)
+    metrics.calendar_known_days.labels(MAINLAND).set_function(lambda: (calendars.known_until() - _today()).days)
+    statusz.tell(statusz.CALENDAR_KNOWN_UNTIL, lambda: calendars.known_until().isoformat())
+    return calendars
+
+
+def _today() -> date:
+    return clock.now().date()
+
+
+def _digest_of(overrides: Mapping[str, Override]) -> str:
+    """Return a hash of everything that determines the calendars: the version of the library, and the override file."""
+    said = [
+        (country, *(sorted(map(str, part)) for part in (override.years, override.off, override.working)))
+        for country, override in sorted(overrides.items())
+    ]
+    return hashlib.sha256(json.dumps([version("holidays"), said]).encode()).hexdigest()
+
+
+def read_overrides(file: Path | None) -> dict[str, Override]:
+    """Read the announced changes of calendars from a YAML file. It has the form
+    `{CN: {years: [2027], holidays: [2027-02-05], working: [2027-02-07]}}`, with keys of ISO 3166-1.
+
+    Raise `ValueError` for an invalid file: a process with a wrong calendar would promise wrong dates.
+    """
+    if file is None:
+        return {}
+    content = yaml_files.read(file) or {}
+    known = {MAINLAND, *_ELSEWHERE.values()}
+    if not isinstance(content, dict) or not set(content) <= known:
+        raise ValueError(f"{file}: the only possible keys are {', '.join(sorted(known))}")
+    return {country: _override(part, f"{file}: {country}") for country, part in content.items()}
+
+
+def _override(part: Any, place: str) -> Override:
+    if not isinstance(part, Mapping) or not set(part) <= {"years", "holidays", "working"}:
+        raise ValueError(f"{place} may have only `years`, `holidays` and `working`")
+    years, off, working = (_listed(part.get(name)) for name in ("years", "holidays", "working"))
+    if not all(type(year) is int for year in years):
+        raise ValueError(f"{place}: years must be whole numbers")
+    override = Override(frozenset(years), _days(off, place), _days(working, place))
+    both = override.off & override.working
+    if both:
+        raise ValueError(f"{place}: {min(both)} is both off and working")
+    return override
+
+
+def _listed(said: Any) -> list[Any]:
+    """Return a YAML value as a list. A single value becomes a list of one, and a name without a value an empty list."""
+    return said if isinstance(said, list) else [] if said is None else [said]
+
+
+def _days(days: Iterable[Any], place: str) -> frozenset[date]:
+    """Read a list of dates from YAML. YAML itself recognises only the form `2027-02-05` as a date. Other forms, and
+    dates in quotation marks, arrive as texts."""
+    read = {str(day): typed.day(str(day)) for day in days}
+    if wrong := [said for said, day in read.items() if day is None]:
+        raise ValueError(f"{place}: {wrong[0]} is not a day like 2027-02-05")
+    return frozenset(date.fromisoformat(day) for day in read.values() if day)
+
+
+@lru_cache(maxsize=8)
+def _public_holidays(country: str) -> holidays.HolidayBase:
+    category = _OFFICES.get(country, holidays.PUBLIC)
+    return holidays.country_holidays(country, categories=category, language="en_US" if country in _OFFICES else None)

@@ -1,0 +1,35 @@
+"""The setting for the file of places. Services need it if staff of a hall may work only for the hall's region."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+from pydantic import AfterValidator, Field
+
+from chassis.config.settings import Settings
+
+
+def _require_places(file: Path) -> Path:
+    """Check the file of places when the process starts. Raise `BrokenPlaces` if it is invalid."""
+    from chassis.domain import (  # slow to load, and most processes with these settings have no such file
+        places,
+        service_referrals,
+    )
+
+    places.read(file)
+    service_referrals.read(file)
+    return file
+
+
+PlacesFile = Annotated[Path, AfterValidator(_require_places)]
+
+
+class PlaceSettings(Settings):
+    places_file: PlacesFile | None = Field(
+        default=None,
+        description=(
+            "the file with your halls, competent offices, names of regions and [the services that others "
+            "offer](cross-region.md#what-others-do)"
+        ),
+    )

@@ -1,0 +1,1 @@
+"""The event bus: transactional outbox, inbox, dead letters and replays."""

@@ -1,0 +1,97 @@
+"""The outbox, a table of events that are to be published. A command adds an event in the same transaction as the change
+that the event reports. The relay, a process of its own, publishes it."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Sequence
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.util import clock, request_context
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.events import Event
+
+_INSERT = Prepared(
+    "add_to_outbox",
+    "INSERT INTO outbox (event_id, subject, sequence, routing_key, other_keys, body)"
+    " VALUES (:event_id, :subject, :sequence, :routing_key, CAST(:other_keys AS text[]), :body)",
+)
+
+_INSERT_ALL = Prepared(
+    "add_all_to_outbox",
+    """
+    INSERT INTO outbox (event_id, subject, sequence, routing_key, body)
+    SELECT CAST(event_id AS uuid), subject, 1, routing_key, body
+    FROM unnest(CAST(:event_ids AS text[]), CAST(:subjects AS text[]), CAST(:routing_keys AS text[]),
+        CAST(:bodies AS text[])) AS added (event_id, subject, routing_key, body)
+    """,
+)
+
+_OLDEST = text("SELECT extract(epoch FROM now() - created_at) FROM outbox WHERE position IS NULL ORDER BY id LIMIT 1")
+
+
+def add(
+    session: Session,
+    event: Event,
+    *,
+    sequence: int,
+    actor: Actor,
+    other_keys: Sequence[str] = (),
+    hall: str | None = None,
+) -> None:
+    """Add one event to the outbox. The row that counts `sequence` must be locked (or new) at this point.
+
+    This lock ensures that the events of a subject, such as a case, get rising outbox ids. `other_keys` are more routing
+    keys for the same message. A queue that is bound to several of its keys gets the message once.
+    """
+    envelope = _envelope(event, sequence, actor, hall)
+    _INSERT.execute_with_next(
+        session,
+        {
+            "event_id": envelope.id,
+            "subject": envelope.subject,
+            "sequence": sequence,
+            "routing_key": event.routing_key,
+            "other_keys": list(other_keys) or None,
+            "body": envelope.to_json(),
+        },
+    )
+
+
+def add_alone(session: Session, events: Sequence[Event], actor: Actor) -> None:
+    """Add several events to the outbox with one statement. Each must be the only event of its subject
+    (`Event.is_alone`)."""
+    if not events:
+        return
+    envelopes = [_envelope(event, 1, actor) for event in events]
+    values = {
+        "event_ids": [envelope.id for envelope in envelopes],
+        "subjects": [envelope.subject for envelope in envelopes],
+        "routing_keys": [event.routing_key for event in events],
+        "bodies": [envelope.to_json() for envelope in envelopes],
+    }
+    _INSERT_ALL.execute_with_next(session, values)
+
+
+def oldest_seconds(session: Session) -> float:
+    """Return for how many seconds the oldest unpublished event has waited for the relay, or 0 if none waits."""
+    return float(session.execute(_OLDEST).scalar() or 0)
+
+
+def _envelope(event: Event, sequence: int, actor: Actor, hall: str | None = None) -> Envelope:
+    return Envelope(
+        id=str(uuid.uuid4()),
+        sequence=sequence,
+        time=clock.now(),
+        channel=actor.channel,
+        actor=actor.role,
+        data=event,
+        traceparent=request_context.traceparent.get(),
+        correlationid=request_context.correlation_id.get(),
+        hall=hall,
+        program=actor.program,
+    )

@@ -1,0 +1,1 @@
+"""Outbound HTTP and TLS: CA bundle, proxy and certificate expiry."""

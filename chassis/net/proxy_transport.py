@@ -1,0 +1,74 @@
+"""Lets HTTP clients use the proxy that the environment names, if there is one. This is for clients that talk to others:
+providers, registers, stores.
+
+The platform's own processes are in one network. Clients that talk only to them have `trust_env=False` instead.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from typing import Generic, TypeVar
+
+import httpx2
+
+from contracts.proxies import proxy_for
+
+TransportT = TypeVar("TransportT")
+
+log = logging.getLogger(__name__)
+
+_OTHER_KIND = (
+    "the proxy of the environment must begin with http://, https:// or socks5://: correct it, or "
+    "add the host to NO_PROXY"
+)
+
+
+class _Transports(Generic[TransportT]):
+    """Keeps one HTTP transport for each proxy. A transport is made when it is first needed, so an unusable proxy does
+    no harm until then."""
+
+    def __init__(self, make: Callable[[str | None], TransportT]) -> None:
+        self._make = make
+        self.made: dict[str | None, TransportT] = {}
+
+    def find(self, request: httpx2.Request) -> TransportT:
+        proxy = proxy_for(str(request.url))
+        if proxy not in self.made:
+            try:
+                self.made[proxy] = self._make(proxy)
+            except ValueError as error:
+                # without the proxy's address, which may contain a password
+                log.warning("%s cannot be reached: %s", request.url.host, _OTHER_KIND)
+                raise httpx2.ProxyError(_OTHER_KIND) from error
+        return self.made[proxy]
+
+
+class Proxied(httpx2.BaseTransport):
+    """An HTTP transport that uses a proxy if the environment names one for the address. `make` returns the transport
+    for a proxy's address, or for None if no proxy is used."""
+
+    def __init__(self, make: Callable[[str | None], httpx2.BaseTransport]) -> None:
+        self._transports = _Transports(make)
+
+    def handle_request(self, request: httpx2.Request) -> httpx2.Response:
+        return self._transports.find(request).handle_request(request)
+
+    def close(self) -> None:
+        for transport in self._transports.made.values():
+            transport.close()
+
+
+class AsyncProxied(httpx2.AsyncBaseTransport):
+    """An HTTP transport for asyncio that uses a proxy if the environment names one for the address. `Proxied` is the
+    same without asyncio."""
+
+    def __init__(self, make: Callable[[str | None], httpx2.AsyncBaseTransport]) -> None:
+        self._transports = _Transports(make)
+
+    async def handle_async_request(self, request: httpx2.Request) -> httpx2.Response:
+        return await self._transports.find(request).handle_async_request(request)
+
+    async def aclose(self) -> None:
+        for transport in self._transports.made.values():
+            await transport.aclose()

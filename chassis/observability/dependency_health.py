@@ -1,0 +1,155 @@
+"""Remembers the state of everything outside this process that it depends on, such as its database, the broker and the
+mail server.
+
+Code that uses one of these parts records here whether it has worked. `onehall doctor` reads the state at `/statusz`
+(`chassis.observability.statusz`). So showing the state causes no requests to the parts.
+"""
+
+from __future__ import annotations
+
+import errno
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime
+
+from prometheus_client import Histogram
+
+from chassis.util import clock
+
+DATABASE = "database"
+BROKER = "broker"
+BROKER_MANAGEMENT = "broker-management"
+BROKER_RESOURCES = "broker-resources"
+"""The broker's memory and disk. If there is too little of one, the broker has an alarm and accepts no messages."""
+
+REGISTER_OF_PERSONS = "register of persons"
+FILES = "files"
+SCANNER = "virus scanner"
+SEALS = "seal service"
+
+BLOCKED = "accepts-no-messages"
+"""The fault of a broker that has a memory or disk alarm."""
+
+
+def provider(name: str) -> str:
+    """Return the name under which the state of a provider is recorded. Providers send emails, text messages or other
+    messages to people."""
+    return f"provider {name}"
+
+
+def register(name: str) -> str:
+    return f"register {name}"
+
+
+def upstream(name: str) -> str:
+    """Return the name under which the state of an upstream is recorded. An upstream is an external login with which
+    people sign in here."""
+    return f"upstream {name}"
+
+
+def office(name: str) -> str:
+    """Return the name under which it is recorded whether an upstream (an external login) still tells us who works at
+    its office."""
+    return f"office {name}"
+
+
+@dataclass(frozen=True, slots=True)
+class Sight:
+    """The state in which a part outside this process, such as the database, was when it was last used.
+
+    `fault` is a word such as `read-only`, or None if the part worked. It is never the text of an error, because that
+    may name a person. `since` is when this state began, and `at` when it was last seen.
+    """
+
+    fault: str | None
+    since: datetime
+    at: datetime
+
+
+_ERRORS = {
+    errno.ENOSPC: "disk-full",
+    errno.EROFS: "read-only",
+    errno.EACCES: "no-permission",
+    errno.ECONNREFUSED: "refuses-connections",
+}
+
+_ANSWERED, _FAILED = "answered", "failed"
+_seconds = Histogram(
+    "onehall_outside_seconds",
+    "Duration of a request to something outside OneHall, such as the mail server",
+    ["part", "outcome"],
+    buckets=(0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
+)
+_timed: set[str] = set()
+
+_seen: dict[str, Sight | None] = {}
+
+
+def expect(*parts: str) -> None:
+    """Register the parts, such as the database, that this process depends on. Otherwise the state would not show them
+    before their first use, which may be much later."""
+    for part in parts:
+        _seen.setdefault(part, None)
+
+
+def works(part: str) -> None:
+    _see(part, None)
+
+
+def fails(part: str, fault: str) -> None:
+    _see(part, fault)
+
+
+@contextmanager
+def using(part: str, away: type[Exception] | tuple[type[Exception], ...]) -> Iterator[None]:
+    """Record whether a part, such as the database, works. It works if the `with` block succeeds, and fails if the block
+    raises one of the errors in `away`."""
+    try:
+        yield
+    except away as error:
+        fails(part, word_of(error))
+        raise
+    works(part)
+
+
+def word_of(error: BaseException) -> str:
+    """Return one word for an error, which says its kind. The text of the error is not used, because it may contain an
+    address or a name."""
+    return _ERRORS.get(getattr(error, "errno", None) or 0, type(error).__name__)
+
+
+@contextmanager
+def timed(part: str, faults: type[Exception] | tuple[type[Exception], ...] = Exception) -> Iterator[None]:
+    """Measure for Prometheus how long one request to a part, such as the database, takes, and whether it fails. It has
+    failed if the `with` block raises one of the errors in `faults`."""
+    if part not in _timed:
+        _timed.add(part)
+        # the counter must exist before the first fault, or Prometheus does not see this fault
+        _seconds.labels(part, _FAILED)
+    began, outcome = time.perf_counter(), _ANSWERED
+    try:
+        yield
+    except faults:
+        outcome = _FAILED
+        raise
+    finally:
+        _seconds.labels(part, outcome).observe(time.perf_counter() - began)
+
+
+def seen() -> dict[str, Sight | None]:
+    return dict(_seen)
+
+
+def seconds_unused(part: str) -> float:
+    """Return how many seconds ago a part, such as the mail server, was last used. This is infinite if it never was."""
+    sight = _seen.get(part)
+    return (clock.now() - sight.at).total_seconds() if sight else float("inf")
+
+
+def _see(part: str, fault: str | None) -> None:
+    now = clock.now()
+    before = _seen.get(part)
+    is_as_before = before is not None and (before.fault is None) == (fault is None)
+    _seen[part] = Sight(fault, before.since if before and is_as_before else now, now)

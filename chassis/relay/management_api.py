@@ -1,0 +1,103 @@
+"""Reads from the broker's management plugin which queues and bindings exist, and how many messages wait in each
+queue."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import quote
+
+import httpx2
+import pika
+
+from chassis.messaging import management_api
+from chassis.relay.stuck_queues import Stuck
+
+_TIMEOUT_SECONDS = 5.0
+_RUNNING = "running"
+
+
+@dataclass(frozen=True, slots=True)
+class Depth:
+    """How many messages a queue has: `ready` ones were not delivered yet, and `in_hand` ones were delivered but not
+    acknowledged."""
+
+    ready: int
+    in_hand: int
+
+
+@dataclass(frozen=True, slots=True)
+class Broker:
+    """What the broker's management plugin has said about all queues at one moment.
+
+    `queues`, their `arguments` and `bindings` (source, queue, routing key) are up to date. The numbers of messages are
+    the last ones that each quorum queue has reported, which it does every 5 s. Both numbers of a queue are from the
+    same moment. A queue that has just started reports 0 at first. For a queue without a majority of its replicas
+    nothing is known (None).
+
+    `stuck` are queues that do not come up, although their nodes run. Their files are damaged.
+    """
+
+    queues: dict[str, Depth | None]
+    arguments: dict[str, dict[str, Any]]
+    bindings: frozenset[tuple[str, str, str]]
+    stuck: frozenset[str] = frozenset()
+
+
+class Management:
+    """Reads the state of all queues from the broker's management plugin. `url` is `http[s]://user:password@host:port`.
+    The methods raise `httpx2.HTTPError`."""
+
+    def __init__(self, url: str, amqp_uri: str) -> None:
+        self._vhost = quote(pika.URLParameters(amqp_uri).virtual_host, safe="")
+        self._client = management_api.client(url, _TIMEOUT_SECONDS)
+        self._stuck = Stuck()
+
+    def look(self) -> Broker:
+        # without the plugin's own statistics, which cost the most and arrive even later
+        totals = {"disable_stats": "true", "enable_queue_totals": "true"}
+        queues = self._get("queues", totals)
+        bindings = self._get("bindings", {"columns": "source,destination,routing_key"})
+        return Broker(
+            {queue["name"]: _depth(queue) for queue in queues},
+            {queue["name"]: queue["arguments"] for queue in queues},
+            frozenset((binding["source"], binding["destination"], binding["routing_key"]) for binding in bindings),
+            self._stuck.look(queues, time.monotonic()),
+        )
+
+    def alarms(self) -> list[str]:
+        """Return the resources of which the broker has too little: `memory` or `disk`."""
+        response = self._client.get("/api/health/checks/alarms")
+        if response.status_code != httpx2.codes.SERVICE_UNAVAILABLE:
+            response.raise_for_status()
+        return sorted({str(alarm["resource"]) for alarm in response.json().get("alarms", ())})
+
+    def close(self) -> None:
+        self._client.close()
+
+    def _get(self, what: str, parameters: dict[str, str]) -> list[dict[str, Any]]:
+        response = self._client.get(f"/api/{what}/{self._vhost}", params=parameters).raise_for_status()
+        answer: list[dict[str, Any]] = response.json(object_pairs_hook=_told)
+        return answer
+
+
+def _told(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
+    """Build one JSON object of the plugin's answer from its pairs, in which a name may appear twice.
+
+    RabbitMQ 4.0 to 4.2 give two values for the `state` of a quorum queue and for its `online` replicas. One comes from
+    the queue's processes, and the other is assumed because their nodes run. The worse value is the true one.
+    """
+    told = dict(pairs)
+    if len(told) < len(pairs):
+        for name, value in pairs:
+            if (name == "state" and value != _RUNNING) or (name == "online" and len(value) < len(told[name])):
+                told[name] = value
+    return told
+
+
+def _depth(queue: dict[str, Any]) -> Depth | None:
+    if queue.get("state") != _RUNNING:
+        return None
+    return Depth(queue.get("messages_ready", 0), queue.get("messages_unacknowledged", 0))

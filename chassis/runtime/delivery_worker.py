@@ -1,0 +1,212 @@
+"""The base of programs that send messages to addresses outside the platform.
+
+Each message is a row first. It is taken in one transaction, sent outside of any transaction, and its result is written
+in another one. So any number of these processes may run, and each row is taken by one of them.
+
+Requests run at the same time on asyncio's loop. The database has a thread of its own.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import signal
+import time
+from abc import ABC, abstractmethod
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
+from typing import Generic, TypeVar
+
+from chassis.db.database import Database, Session
+from chassis.db.postgres import fault_of
+from chassis.observability import dependency_health, http_server
+from chassis.util import clock
+from chassis.util.async_wait import wait_at_most
+from chassis.util.poll_intervals import scaled
+from contracts.errors import ServiceUnavailable
+
+log = logging.getLogger(__name__)
+
+POLL_SECONDS = 5.0
+"""How often the program reads from the database whether there are messages to send. Usually new rows wake it
+(`chassis.db.pg_listener`), but a notification may be lost, and a process that has died may have left rows behind."""
+
+MEASURE_SECONDS = 10.0
+TURN_SECONDS = 0.05
+"""The longest pause after messages were taken from the database, unless something is urgent. Everything that arrives
+during the pause shares the next transaction."""
+
+SECONDS_EACH = 0.05
+"""How long the pause after taking messages is for each of them. So if there are few messages, the pause is short, even
+with a longer `TURN_SECONDS`."""
+
+MOST_UNWRITTEN = 10
+"""How many results of sent messages may wait to be written. Then they are written at once, because their messages would
+be sent again if the process died."""
+
+_STALLED_SECONDS = 60.0
+"""After how many seconds without looking for messages a process counts as unhealthy."""
+
+Clock = Callable[[], datetime]
+MessageT = TypeVar("MessageT")
+ResultT = TypeVar("ResultT")
+
+
+class Sending(ABC, Generic[MessageT, ResultT]):
+    """The base class of programs that send messages. Again and again, it writes the results of messages that were sent,
+    takes those that are due from the database, and sends them.
+
+    - `most`: how many requests run at the same time.
+    - `now`: the clock that decides what is due.
+    - `seconds_each`: how long it pauses for each message that it has taken. The pause is at most `turn_seconds`, and
+      there is none if something is urgent.
+    """
+
+    def __init__(
+        self,
+        database: Database,
+        most: int,
+        now: Clock = clock.now,
+        turn_seconds: float = TURN_SECONDS,
+        seconds_each: float = SECONDS_EACH,
+    ) -> None:
+        self._database = database
+        self._most = most
+        self._now = now
+        self._turn_seconds = turn_seconds
+        self._seconds_each = seconds_each
+        self._under_way: dict[asyncio.Task[None], str] = {}
+        self._finished: list[tuple[MessageT, ResultT]] = []
+        self._woken = asyncio.Event()
+        self._is_urgent = asyncio.Event()
+        self._stopping = False
+        self._measured = -MEASURE_SECONDS
+        self._rests_until = 0.0
+        self._thread = ThreadPoolExecutor(1, thread_name_prefix="database")
+        self.turned = time.monotonic()
+        """The time at which the program last looked for messages to send."""
+
+    @abstractmethod
+    def owner_of(self, message: MessageT) -> str:
+        """Return the owner of the address to which a message goes. Running requests are counted for each owner."""
+
+    @abstractmethod
+    async def send(self, message: MessageT) -> ResultT:
+        """Make one attempt to send a message, outside of any transaction, and return its result. Never raise an error
+        because of what the receiver does."""
+
+    @abstractmethod
+    def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[MessageT]:
+        """Take the messages that should be sent now from the database, at most `most`. If a process dies with a
+        message, another one takes it later. `busy` is how many requests are running for each owner."""
+
+    @abstractmethod
+    def settle(
+        self, session: Session, finished: Sequence[tuple[MessageT, ResultT]], now: datetime
+    ) -> Callable[[], None]:
+        """Save in the database what became of messages that were sent. Return a function that is called after the
+        commit."""
+
+    @abstractmethod
+    def measure(self, session: Session, now: datetime) -> None:
+        """Set the metrics of the messages that wait to be sent."""
+
+    async def serve(self, host: str, port: int, routes: Mapping[str, http_server.Application] | None = None) -> None:
+        """Send messages until SIGTERM or SIGINT, and answer health probes meanwhile. `routes` are other paths that the
+        process answers."""
+        loop = asyncio.get_running_loop()
+        for number in (signal.SIGTERM, signal.SIGINT):
+            loop.add_signal_handler(number, self.stop)
+        healthy = http_server.check(lambda: time.monotonic() - self.turned < _STALLED_SECONDS)
+        http_server.serve(host, port, {"/healthz": healthy, "/readyz": healthy, **(routes or {})})
+        await self.run()
+
+    async def run(self) -> None:
+        """Send messages until `stop` is called. While the database is away, wait and keep the results of the
+        attempts."""
+        while not self._stopping:
+            await self._turn_or_wait(self._most)
+            await wait_at_most(self._woken, scaled(POLL_SECONDS))
+            await wait_at_most(self._is_urgent, self._rests_until - time.monotonic())
+        if self._under_way:
+            await asyncio.wait(self._under_way)
+        await self._turn_or_wait(most=0)
+        self._thread.shutdown()
+
+    def wake(self) -> None:
+        """Look for messages to send at once, without a pause."""
+        self._is_urgent.set()
+        self._woken.set()
+
+    def wake_soon(self) -> None:
+        """Look for messages to send after a short pause, together with everything else that arrives in it."""
+        self._woken.set()
+
+    def wake_in(self, seconds: float) -> None:
+        """Look for messages to send after this many seconds, because something becomes due then. Call this on the event
+        loop."""
+        asyncio.get_running_loop().call_later(seconds, self.wake)
+
+    def stop(self) -> None:
+        """Send no more messages. `run` returns when the running requests have ended and their results are written."""
+        self._stopping = True
+        self.wake()
+
+    async def send_due(self) -> int:
+        """Send all messages that are due now, and wait until they are sent. Return how many there were."""
+        await self._turn(self._most)
+        sent = len(self._under_way)
+        if self._under_way:
+            await asyncio.wait(self._under_way)
+        await self._turn(most=0)
+        return sent
+
+    async def _turn_or_wait(self, most: int) -> None:
+        self.turned = time.monotonic()
+        self._woken.clear()
+        self._is_urgent.clear()
+        try:
+            await self._turn(most)
+            dependency_health.works(dependency_health.DATABASE)
+        except ServiceUnavailable as error:
+            dependency_health.fails(dependency_health.DATABASE, fault_of(error))
+            log.warning("the database cannot be used now (%s); trying again", error)
+
+    async def _turn(self, most: int) -> None:
+        """Write the results of attempts to the database, take the messages that are due, and start to send them."""
+        finished = list(self._finished)
+        busy = Counter(self._under_way.values())
+        places = max(0, most - len(self._under_way))
+        loop = asyncio.get_running_loop()
+        committed, due = await loop.run_in_executor(self._thread, self._work, finished, busy, places)
+        # remove them only after they are written: if the database were away, their results would be lost
+        del self._finished[: len(finished)]
+        committed()
+        if due:
+            self._rests_until = self.turned + min(self._turn_seconds, len(due) * self._seconds_each)
+        for message in due:
+            task = asyncio.create_task(self._send(message))
+            self._under_way[task] = self.owner_of(message)
+            task.add_done_callback(self._under_way.pop)
+
+    def _work(
+        self, finished: list[tuple[MessageT, ResultT]], busy: Counter[str], places: int
+    ) -> tuple[Callable[[], None], list[MessageT]]:
+        now = self._now()
+        with self._database.transaction() as session:
+            committed = self.settle(session, finished, now)
+            if time.monotonic() - self._measured >= MEASURE_SECONDS:
+                self.measure(session, now)
+                self._measured = time.monotonic()
+            due = self.take_due(session, busy, places, now) if places else []
+        return committed, due
+
+    async def _send(self, message: MessageT) -> None:
+        result = await self.send(message)
+        self._finished.append((message, result))
+        if len(self._finished) < MOST_UNWRITTEN:
+            self.wake_soon()
+        else:
+            self.wake()

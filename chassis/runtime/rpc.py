@@ -1,0 +1,237 @@
+"""Lets the gateway call methods of a service: `@rpc` marks such a method. Calls come over RabbitMQ with Nameko's
+protocol, or over HTTP while the broker is gone.
+
+Nameko itself sends a reply on a pooled connection without heartbeats. This connection hangs if the broker freezes, and
+ends the service if the broker is gone. Here the reply goes out on the connection that brought the request.
+"""
+
+from __future__ import annotations
+
+import inspect
+import json
+import logging
+import queue
+import threading
+import time
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from typing import Any, TypeVar
+
+from amqp.basic_message import Message as AmqpMessage
+from amqp.exceptions import AccessRefused
+from kombu import Queue
+from nameko import messaging
+from nameko import rpc as nameko_rpc
+from nameko.exceptions import IncorrectSignature, MalformedRequest
+
+from chassis.messaging.amqp_channel import GONE, ResilientConsumer
+from chassis.observability.http_server import as_json
+from chassis.runtime.extensions import HttpServer
+from chassis.runtime.rpc_over_http import PATH, reply_to_caller, serve_calls
+from chassis.util import failpoints
+from contracts.broker_accounts import MESSAGE_BYTES, RPC_EXCHANGE
+from contracts.calls import is_repeatable
+from contracts.errors import ServiceError, ServiceUnavailable
+
+log = logging.getLogger(__name__)
+
+Method = TypeVar("Method", bound=Callable[..., Any])
+
+_ANSWER_SECONDS = 15
+_STALLED_SECONDS = 120.0
+_SILENCE_SECONDS = 30.0
+"""After how many seconds without a call a service starts to read its queues again, in case one was replaced
+(`_read_anew`)."""
+
+
+class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
+    """Reads calls from queues, as Nameko's own consumer does, but reconnects faster (`ResilientConsumer`). It also
+    tells the health probe whether its loop still runs."""
+
+    http = HttpServer()
+
+    def setup(self) -> None:
+        super().setup()
+        self._turned = self._heard = time.monotonic()
+        self.http.add_check("/healthz", lambda: time.monotonic() - self._turned < _STALLED_SECONDS)
+        self.http.add_check("/readyz", lambda: self.hears)
+
+    def get_consumers(self, consumer_cls: Any, channel: Any) -> Iterable[Any]:
+        consumers = super().get_consumers(consumer_cls, channel)
+        for consumer in consumers:
+            # Nameko sets the limit only on the first channel
+            consumer.prefetch_count = self.prefetch_count
+        return consumers
+
+    def on_missing_queue(self, connection: Any) -> None:
+        """Declare a missing queue if our account at the broker may do so. Usually only the gateway may. With one
+        account that may do everything, the service works without a gateway, too."""
+        for provider in self._providers:
+            with suppress(AccessRefused), connection.channel() as channel:
+                provider.declare(channel)
+
+    def handle_message(self, provider: Any, body: Any, message: Any) -> None:
+        self._heard = time.monotonic()
+        super().handle_message(provider, body, message)
+
+    def on_iteration(self) -> None:
+        self._turned = time.monotonic()
+        self.read_missing()
+        if self.hears and self._turned - self._heard > _SILENCE_SECONDS:
+            self._heard = self._turned
+            self._read_anew()
+        super().on_iteration()
+
+    def _read_anew(self) -> None:
+        """Start to read the queues again, in case one was replaced.
+
+        If the broker's nodes do not see each other for a while, the gateway may have declared a queue again on another
+        node (`gateway.rpc.broker`). The broker does not tell those who still read the former queue.
+        """
+        for consumer in self._consumers.values():
+            (queue,) = consumer.queues
+            for tag in consumer._active_tags.values():
+                # without waiting for answers: a frozen broker would hold up the loop that notices it
+                consumer.channel.basic_cancel(tag, nowait=True)
+                queue.consume(tag, consumer._receive_callback, nowait=True)
+
+    def on_connection_error(self, exc: Exception, interval: float) -> None:
+        self._turned = time.monotonic()
+        super().on_connection_error(exc, interval)
+
+
+class RpcConsumer(nameko_rpc.RpcConsumer):
+    """Takes calls from Nameko's queue and gives them to their methods, as Nameko does. But it sends replies on the
+    channel that brought the request."""
+
+    queue_consumer = QueueConsumer()
+    queue: Any
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._methods: dict[str, Any] = {}
+
+    def setup(self) -> None:
+        if self.queue is not None:
+            return
+        super().setup()
+        declarable: Any = self.queue
+        self._declarable = declarable
+        self.queue = Queue(declarable.name, no_declare=True)
+        # frames of two greenlets must not mix on the socket
+        self._writing = threading.Lock()
+
+    def declare(self, channel: Any) -> None:
+        self._declarable(channel).declare()
+
+    def register_provider(self, provider: Any) -> None:
+        super().register_provider(provider)
+        self._methods[f"{self.container.service_name}.{provider.method_name}"] = provider
+
+    def get_provider_for_method(self, routing_key: str) -> Any:
+        """Return the entrypoint for the method that a call names. It is found in a dictionary, while Nameko's own
+        version compares the name with those of all methods."""
+        return self._methods.get(routing_key) or super().get_provider_for_method(routing_key)
+
+    def handle_result(self, message: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
+        failpoints.reach(f"rpc.done.{message.delivery_info['routing_key']}")
+        properties = message.properties
+        reply = AmqpMessage(
+            _dump(result, exc_info),
+            content_type="application/json",
+            content_encoding="utf-8",
+            correlation_id=properties.get("correlation_id"),
+        )
+        try:
+            with self._writing:
+                message.channel.basic_publish(reply, exchange=RPC_EXCHANGE, routing_key=properties.get("reply_to", ""))
+                message.ack()
+        except GONE as error:
+            log.info("a reply could not be sent (%s); its caller has been told that the broker is gone", error)
+        return result, exc_info
+
+
+def _dump(result: Any, exc_info: Any) -> bytes:
+    try:
+        reply = as_json(reply_to_caller(result, exc_info))
+    except (TypeError, ValueError) as error:
+        # an exception here would end the process. The call would be delivered again, and end the next process
+        log.exception("the result of a call cannot be written as JSON, so the caller gets an error")
+        return as_json(reply_to_caller(None, (type(error), error, None)))
+    if len(reply) > MESSAGE_BYTES:
+        log.error("the result of a call has %s bytes, too many for the broker, so the caller gets an error", len(reply))
+        return as_json(reply_to_caller(None, (ValueError, ValueError(), None)))
+    return reply
+
+
+class DirectCalls(nameko_rpc.SharedExtension):
+    """Takes calls over HTTP (`chassis.runtime.rpc_over_http`). Only the gateway may do this. It has a bearer secret,
+    which the service knows, too."""
+
+    http = HttpServer()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._entrypoints: dict[str, Rpc] = {}
+
+    def setup(self) -> None:
+        secret = self.container.config["settings"].rpc_secret.get_secret_value()
+        self.http.add(PATH, serve_calls((secret,), self._call))
+
+    def register(self, entrypoint: Rpc) -> None:
+        self._entrypoints[entrypoint.method_name] = entrypoint
+
+    def _call(self, method: str, body: bytes) -> dict[str, Any]:
+        answer: queue.SimpleQueue[dict[str, Any]] = queue.SimpleQueue()
+
+        def handle_result(_: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
+            answer.put(reply_to_caller(result, exc_info))
+            return result, exc_info
+
+        try:
+            entrypoint, call = self._entrypoints[method], json.loads(body)
+            arguments, keywords, context = call["args"], call["kwargs"], dict(call.get("context") or {})
+            entrypoint.check_signature(arguments, keywords)
+        except (KeyError, TypeError, ValueError, IncorrectSignature) as error:
+            return reply_to_caller(None, (MalformedRequest, MalformedRequest(str(error)), None))
+        self.container.spawn_worker(entrypoint, arguments, keywords, context_data=context, handle_result=handle_result)
+        return answer.get(timeout=_ANSWER_SECONDS)
+
+
+class Rpc(nameko_rpc.Rpc):
+    """The Nameko entrypoint for a method that the gateway may call."""
+
+    rpc_consumer = RpcConsumer()
+    direct_calls = DirectCalls()
+
+    def __init__(self) -> None:
+        super().__init__(expected_exceptions=ServiceError)
+
+    def setup(self) -> None:
+        super().setup()
+        self.direct_calls.register(self)
+        self._signature = inspect.signature(getattr(self.container.service_cls, self.method_name))
+
+    def check_signature(self, args: Any, kwargs: Any) -> None:
+        """Check that the arguments of a call fit the method. Nameko's own version does the same, but reads the
+        signature anew at each call."""
+        try:
+            self._signature.bind(None, *args, **kwargs)
+        except TypeError as error:
+            raise IncorrectSignature(str(error)) from error
+
+    def handle_message(self, body: Any, message: Any) -> None:
+        """Handle a call as Nameko does. But refuse a call that the broker delivers for the second time, unless it may
+        be repeated: a process may have died after it did the work."""
+        if message.delivery_info.get("redelivered") and not is_repeatable(self.method_name, body.get("args", ())):
+            error = ServiceUnavailable(self.container.service_name)
+            self.rpc_consumer.handle_result(message, None, (ServiceUnavailable, error, None))
+        else:
+            super().handle_message(body, message)
+
+
+def rpc(method: Method) -> Method:
+    """Mark a method of a service that the gateway may call. Its parameters are checked at each call of the gateway
+    (`gateway.services`)."""
+    marked: Method = Rpc.decorator(method)
+    return marked

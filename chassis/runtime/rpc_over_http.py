@@ -1,0 +1,56 @@
+"""Takes calls of the gateway over HTTP: `POST /rpc/<method>` with `{"args", "kwargs", "context"}`."""
+
+from __future__ import annotations
+
+import hmac
+from collections.abc import Callable, Collection, Iterable
+from typing import Any
+
+from chassis.crypto.encryption import derive
+from chassis.observability.http_server import Application, StartResponse, respond_json
+from chassis.util import clock
+from contracts.errors import ServiceError
+
+PATH = "/rpc/"
+_MAX_REQUEST_BYTES = 4_194_304
+
+
+def secret_of(key: str) -> str:
+    """Return the secret for calls between two processes that both have this key for sealing."""
+    return derive(key, "onehall.direct-calls").hex()
+
+
+def serve_calls(secrets: Collection[str], answer: Callable[[str, bytes], dict[str, Any]]) -> Application:
+    """Return the handler for the path `PATH`. Only callers with one of the `secrets` are answered. `answer` gets the
+    method and the body of a call, and returns the reply."""
+
+    def respond(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
+        said = environ.get("HTTP_AUTHORIZATION", "").encode()
+        if not any(hmac.compare_digest(said, f"Bearer {secret}".encode()) for secret in secrets):
+            return respond_json(start_response, "401 Unauthorized", {"error": "the gateway only"})
+        length = environ.get("CONTENT_LENGTH") or ""
+        if environ["REQUEST_METHOD"] != "POST" or not length.isdecimal() or int(length) > _MAX_REQUEST_BYTES:
+            return respond_json(start_response, "400 Bad Request", {"error": "POST a call as JSON"})
+        method = environ["PATH_INFO"].removeprefix(PATH)
+        return respond_json(start_response, "200 OK", answer(method, environ["wsgi.input"].read(int(length))))
+
+    return respond
+
+
+def reply_to_caller(result: Any, exc_info: Any) -> dict[str, Any]:
+    """Return the body of the reply to a call, in the form that Nameko expects. It contains the arguments of an error
+    only if the error is meant for the caller. A reply also tells the time, because the gateway has no database
+    (`chassis.util.clock`)."""
+    if exc_info is None:
+        return {"result": result, "error": None, "now": clock.now().timestamp()}
+    error = exc_info[1]
+    kind = type(error)
+    return {
+        "result": None,
+        "error": {
+            "exc_type": kind.__name__,
+            "exc_path": f"{kind.__module__}.{kind.__qualname__}",
+            "exc_args": list(error.args) if isinstance(error, ServiceError) else [],
+            "value": "",
+        },
+    }

@@ -1,0 +1,42 @@
+"""Lets the gateway call a use case by one line in the class of a service, if there is nothing to do but to pass the
+call on."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from functools import update_wrapper
+from typing import Concatenate, Generic, ParamSpec, TypeVar
+
+from chassis.runtime.rpc import rpc
+
+Base = TypeVar("Base")
+Context = TypeVar("Context")
+Sent = ParamSpec("Sent")
+Result = TypeVar("Result")
+
+
+@dataclass(frozen=True)
+class RpcWith(Generic[Base, Context]):
+    """Makes RPC methods that only pass a call on to a use case.
+
+    `open` opens what the use cases of a service take first, such as a transaction. What the gateway has sent follows,
+    so the parameters of the use case are those of the RPC. The base class of the service's entrypoints says once
+    `rpc_in_transaction = RpcWith(CasesBase.transaction)`, and a class then has a line for each use case:
+
+        get_standard_text = rpc_in_transaction(queries.get_text)
+    """
+
+    open: Callable[[Base], AbstractContextManager[Context]]
+
+    def __call__(
+        self, use_case: Callable[Concatenate[Context, Sent], Result]
+    ) -> Callable[Concatenate[Base, Sent], Result]:
+        def method(service: Base, /, *sent: Sent.args, **named: Sent.kwargs) -> Result:
+            with self.open(service) as context:
+                return use_case(context, *sent, **named)
+
+        # Nameko compares each call with the signature, which is then the one of the use case
+        update_wrapper(method, use_case)
+        return rpc(method)

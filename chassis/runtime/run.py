@@ -1,0 +1,106 @@
+"""Starts and ends a service process. This is the only module that knows eventlet.
+
+Nothing here may import the service, Nameko or a driver at the top: `run` patches the standard library first.
+"""
+
+from __future__ import annotations
+
+import importlib
+import os
+import signal
+import threading
+import warnings
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+from chassis.util.startup_tuning import loading
+
+T = TypeVar("T")
+
+MAX_WORKERS = 10
+HEARTBEAT_SECONDS = 10
+_STOP_SECONDS = 10
+
+OFFLOADED = 2
+"""How many functions that need much processor time run at once (`offload`). Everything else in a service shares one
+thread, so it could not keep more of them busy.
+
+Each password hash needs 19 MB, and each of these threads keeps this memory for the next one. Allocating it anew takes
+half as long as the hash itself.
+"""
+
+
+def run(path: str, *, keeps_blocks: bool = False) -> None:
+    """Run a Nameko service until SIGTERM or SIGINT. `path` names its class: `package.module:Class`. `keeps_blocks` is
+    for `chassis.util.startup_tuning`."""
+    # eventlet warns at every start that it is deprecated; docs/reasons/events.md says why we use it
+    warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
+    # dnspython, which eventlet loads, names every kind of key that DNSSEC has; we use no DSA
+    warnings.filterwarnings("ignore", message="DSA is deprecated")
+    with loading(keeps_blocks=keeps_blocks):
+        import eventlet
+        from eventlet.support.psycopg2_patcher import make_psycopg_green
+
+        eventlet.monkey_patch()
+        make_psycopg_green()
+
+        from nameko.runners import ServiceRunner
+
+        from chassis.config import settings
+        from chassis.db import startup_log
+        from chassis.observability import logs
+
+        module, _, name = path.partition(":")
+        service = getattr(importlib.import_module(module), name)
+    logs.configure(service.name)
+    configuration = settings.load(service.settings_class)
+    startup_log.note_start(service.settings_class, service.name)
+    runner = ServiceRunner(
+        {
+            "AMQP_URI": configuration.amqp_uri.get_secret_value(),
+            "HEARTBEAT": HEARTBEAT_SECONDS,
+            "max_workers": MAX_WORKERS,
+            "settings": configuration,
+        }
+    )
+    runner.add_service(service)
+    stopping = _stop_on_signal(runner.stop)
+    runner.start()
+    try:
+        runner.wait()
+    except Exception:
+        # Nameko raises an error if the broker is away when it closes the connection. When we stop, this does no harm
+        if not stopping.is_set():
+            raise
+
+
+def offload(function: Callable[..., T], *arguments: Any) -> T:
+    """Run a function that needs much processor time in C code (argon2, image checks) in a real thread. So other
+    greenlets continue meanwhile."""
+    from eventlet import tpool
+
+    tpool.set_num_threads(OFFLOADED)  # they start at the first call
+    result: T = tpool.execute(function, *arguments)
+    return result
+
+
+def _stop_on_signal(stop: Callable[[], None]) -> threading.Event:
+    """Call `stop` at the first SIGTERM or SIGINT. Return an event that is set from then on."""
+    import eventlet
+
+    stopping = threading.Event()
+
+    def handle(signum: int, frame: object) -> None:
+        if stopping.is_set():
+            return
+        stopping.set()
+        # schedule `stop` instead of calling it: the signal may have interrupted eventlet's hub, which must not switch
+        # to a greenlet
+        eventlet.spawn_n(stop)
+        # if the broker is gone, the service waits for an answer when it closes the connection. So end the process after
+        # a while: the broker delivers unfinished work again
+        eventlet.spawn_after(_STOP_SECONDS, os._exit, 0)
+
+    signal.signal(signal.SIGTERM, handle)
+    signal.signal(signal.SIGINT, handle)
+    return stopping

@@ -1,0 +1,1 @@
+"""Small utilities that know neither the database nor the broker."""
