@@ -12,7 +12,7 @@ from setuptools.command.build_py import build_py
 from setuptools.command.sdist import sdist
 
 HERE = Path(__file__).resolve().parent
-MADE = ("gateway.styles.build", "gateway.certificates.fonts.build")
+MADE = ("gateway.styles.build", "gateway.fonts.build")
 RUN_ALONE = """
 import runpy, sys, types
 # the package itself needs libraries that are not here while a wheel is built

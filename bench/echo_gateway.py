@@ -11,11 +11,11 @@ import uvicorn
 
 from chassis.config.settings import load
 from chassis.observability import logs
-from gateway.api.callers import CasesActor, Services
+from gateway.api.authentication import CasesActor, Services
 from gateway.app import create_app
 from gateway.rpc import Call, Rpc
 from gateway.rpc.broker import Broker
-from gateway.rpc.direct import Direct
+from gateway.rpc.http_fallback import Direct
 from gateway.settings import GatewaySettings
 
 

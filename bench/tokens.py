@@ -12,8 +12,8 @@ from typing import Any
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
+from gateway.auth.tokens import ALGORITHM, AUDIENCE, TYPES, Tokens
 from gateway.rpc.calls import Call, Calls
-from gateway.tokens import ALGORITHM, AUDIENCE, TYPES, Tokens
 
 ISSUER = "https://onehall.example"
 DISTINCT = 5_000  # fewer than the gateway remembers, so that the second measurement checks no signature

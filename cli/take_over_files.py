@@ -15,11 +15,11 @@ from chassis.config import settings
 from cli.take_over_report import Report
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.files import MAX_SENT
-from gateway.files import inspection
-from gateway.files.receiving import part_name
-from gateway.files.refusal import FileRefused
+from gateway.files import type_detection
+from gateway.files.errors import FileRefused
 from gateway.files.settings import FileSettings
 from gateway.files.store import STORE_AWAY, FileStore
+from gateway.files.upload_streaming import part_name
 from services.cases.attachments import domain
 from services.cases.taking_over import attaching, folders
 from services.cases.taking_over.attaching import NewFile
@@ -91,8 +91,8 @@ class FileImport:
                 raise _Unusable("this is a link that leads out of the folder; copy the file itself")
             with path.open("rb") as file:
                 content = file.read(MAX_SENT + 1)
-            extension = inspection.ending_in(path.suffix[1:].lower())
-            inspection.inspect(io.BytesIO(content), extension, document.types, document.most_bytes)
+            extension = type_detection.ending_in(path.suffix[1:].lower())
+            type_detection.inspect(io.BytesIO(content), extension, document.types, document.most_bytes)
             name = domain.require_name(path.name)
         except OSError as error:
             raise _Unusable(f"the file cannot be read: {error.strerror}") from None

@@ -25,7 +25,7 @@ from cli.progress import Progress
 from cli.take_over_report import Report
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
-from gateway.spreadsheets import BYTE_ORDER_MARK, harmless, lines
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
 from services.cases.catalogue import live, sheets
 from services.cases.catalogue.model import Catalogue
 from services.cases.seals import seals_of

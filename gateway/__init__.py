@@ -1,7 +1,7 @@
 """The gateway: the only way into the platform from outside. It has the REST API, the pages and the OAuth endpoints. It
 keeps no data, but calls the services (RPC) and passes their answers on."""
 
-from gateway import addresses
+from gateway.http import path_converters
 
 # importing a module with routes compiles their paths, so the converters for path parameters must be registered before
-addresses.register()
+path_converters.register()

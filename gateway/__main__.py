@@ -2,7 +2,7 @@ from chassis.util.startup_tuning import loading
 
 if __name__ == "__main__":
     with loading():
-        from gateway.languages import read_sentences
+        from gateway.i18n import read_sentences
         from gateway.main import main
 
         read_sentences()

@@ -15,14 +15,42 @@ from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
 from chassis.webhooks.ssrf_guard import Resolver
-from gateway import acts, api, assets, callbacks, documents, health, oauth, openapi, wechat
-from gateway.api.officials import TOLD_FOR_SECONDS
-from gateway.api.uploads import SaysVersion
+from gateway import api, asyncapi, health_check, openapi
+from gateway.api.cases.official_names import TOLD_FOR_SECONDS
+from gateway.api.documents.resumable_uploads import SaysVersion
+from gateway.auth.external_login_client import Upstreams
+from gateway.auth.sessions import Cookies, Seal, Visits, WebSessions
+from gateway.auth.tokens import Tokens
 from gateway.cache import TimedCache
-from gateway.callers import CallerAddress
-from gateway.catalogue import Items
-from gateway.endpoints import Endpoints
-from gateway.errors import (
+from gateway.catalogue_cache import Items
+from gateway.files import temp_dirs
+from gateway.files.health_check import keep_looking
+from gateway.files.images.preview_cache import MadePictures
+from gateway.files.service import Files
+from gateway.files.store import FileStore
+from gateway.files.upload_checks import Checker
+from gateway.files.virus_scanner import Clamd, Nobody
+from gateway.home_picture import PlacePicture
+from gateway.http.client_ip import CallerAddress
+from gateway.http.cors import OtherOrigins
+from gateway.http.head_requests import HeadLikeGet, WouldChange, on_change
+from gateway.http.routing import Addresses, SingleSlashes, under
+from gateway.inbound import sms_callbacks, wechat_chat
+from gateway.live_updates.broker_listener import keep_hearing
+from gateway.live_updates.listeners import Listeners
+from gateway.pages.auth import oauth_endpoints
+from gateway.pages.cases.worklist import COUNTS_SECONDS
+from gateway.pages.routes import ROUTERS
+from gateway.problems import SERVICE_ERRORS
+from gateway.rpc import Rpc
+from gateway.settings import GatewaySettings
+from gateway.startup_report import note_start
+from gateway.usecases.webhook_url_check import Endpoints
+from gateway.web import action_metrics, static_files
+from gateway.web.csrf import BodyLimit, HeaderLimit, PlainBodies, SameSitePosts, SecurityHeaders
+from gateway.web.double_submit_guard import NoteActs, PressedUnseen
+from gateway.web.download_fallback import CannotSave, on_cannot_save
+from gateway.web.error_handlers import (
     on_acting_over,
     on_error,
     on_http_error,
@@ -31,41 +59,16 @@ from gateway.errors import (
     on_pressed_unseen,
     on_sign_in_needed,
 )
-from gateway.files import scratch
-from gateway.files.checking import Checker
-from gateway.files.looking import keep_looking
-from gateway.files.made import MadePictures
-from gateway.files.scanner import Clamd, Nobody
-from gateway.files.service import Files
-from gateway.files.store import FileStore
-from gateway.heads import HeadLikeGet, WouldChange, on_change
-from gateway.news.hearing import keep_hearing
-from gateway.news.listeners import Listeners
-from gateway.other_origins import OtherOrigins
-from gateway.pages.first_moment import NoteActs, PressedUnseen
-from gateway.pages.other_browser import CannotSave, on_cannot_save
-from gateway.pages.page import ActingOver, SignInNeeded
-from gateway.pages.routes import ROUTERS
-from gateway.pages.unsent import OpenedByAnother
-from gateway.pages.work import COUNTS_SECONDS
-from gateway.place_picture import PlacePicture
-from gateway.problems import SERVICE_ERRORS
-from gateway.requests import BackToForm, Chosen, FaultBarrier, RequestContext, SharedLinks
-from gateway.routing import Addresses, SingleSlashes, under
-from gateway.rpc import Rpc
-from gateway.security import BodyLimit, HeaderLimit, PlainBodies, SameSitePosts, SecurityHeaders
-from gateway.sessions import Cookies, Seal, Visits, WebSessions
-from gateway.settings import GatewaySettings
-from gateway.starts import note_start
-from gateway.tokens import Tokens
-from gateway.upstreams import Upstreams
+from gateway.web.form_recovery import OpenedByAnother
+from gateway.web.page import ActingOver, SignInNeeded
+from gateway.web.request_middleware import BackToForm, Chosen, FaultBarrier, RequestContext, SharedLinks
 
 ADDRESSES = Addresses(
     (
         *under(api.PREFIX, api.ROUTERS),
-        *under("", (part.router for part in (documents, oauth, callbacks, wechat))),
+        *under("", (part.router for part in (asyncapi, oauth_endpoints, sms_callbacks, wechat_chat))),
         *(route for router, path in ROUTERS for route in under(path, (router,))),
-        *under("", (health.router,)),
+        *under("", (health_check.router,)),
     )
 )
 
@@ -86,9 +89,9 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
     app.add_route("/api/openapi.json", openapi.show)
     _fill_state(app, settings, rpc)
     app.router.routes.append(ADDRESSES)
-    app.mount("/static", assets.files())
+    app.mount("/static", static_files.files())
     _handle_errors(app)
-    acts.begin()
+    action_metrics.begin()
     # the middleware that is added last is the outermost
     layers: tuple[tuple[Any, dict[str, Any]], ...] = (
         (BackToForm, {}),
@@ -144,7 +147,7 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.listeners = Listeners()
     app.state.told_names = TimedCache[None](TOLD_FOR_SECONDS, 10_000)
     app.state.work_counts = TimedCache[dict[str, int]](COUNTS_SECONDS, 1_000)
-    app.state.published = TimedCache[dict[str, Any]](oauth.FRESH_SECONDS, 4)
+    app.state.published = TimedCache[dict[str, Any]](oauth_endpoints.FRESH_SECONDS, 4)
     app.state.place_picture = PlacePicture.read(settings.place_picture) if settings.place_picture else None
     app.state.zone = ZoneInfo(settings.time_zone)
 
@@ -164,7 +167,7 @@ def _handle_errors(app: FastAPI) -> None:
 
 @asynccontextmanager
 async def _lifespan(app: FastAPI) -> AsyncIterator[None]:
-    scratch.remove_abandoned()
+    temp_dirs.remove_abandoned()
     app.state.rpc.start()
     working = [
         asyncio.create_task(app.state.files.checker.keep_working()),

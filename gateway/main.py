@@ -8,10 +8,10 @@ from chassis.config.settings import load
 from chassis.net import tls_expiry
 from chassis.observability import http_server, logs
 from gateway.app import create_app
+from gateway.http.server import BoundedProtocol
 from gateway.rpc import Rpc
 from gateway.rpc.broker import Broker
-from gateway.rpc.direct import Direct
-from gateway.server import BoundedProtocol
+from gateway.rpc.http_fallback import Direct
 from gateway.settings import GatewaySettings
 
 KEEP_ALIVE_SECONDS = 3_900

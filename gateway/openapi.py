@@ -12,7 +12,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.api import PREFIX
-from gateway.api.rating_schemas import RatingGiving
+from gateway.api.ratings.rating_schemas import RatingGiving
 from gateway.api.schemas import Problem, WrongPlace
 
 _NOT_FOUND = (Problem, WrongPlace, RatingGiving)

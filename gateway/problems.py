@@ -16,10 +16,10 @@ from starlette.responses import Response
 
 from contracts import errors
 from contracts.errors import Fault, InvalidInput, ServiceError
-from gateway.files.refusal import FileMissing
-from gateway.languages import CATALOGUES, Catalogue, preferred
+from gateway.auth.tokens import InsufficientScope, ProgramNotKnown, TokenRefused
+from gateway.files.errors import FileMissing
+from gateway.i18n import CATALOGUES, Catalogue, preferred
 from gateway.rpc.calls import InternalError
-from gateway.tokens import InsufficientScope, ProgramNotKnown, TokenRefused
 
 RETRY_AFTER = "5"
 

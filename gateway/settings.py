@@ -12,8 +12,8 @@ from pydantic_settings import SettingsConfigDict
 from chassis.config.settings import PathSecret, RpcSettings, SealingKey, TimeZone
 from chassis.webhooks.settings import WebhookAddresses
 from gateway.files.settings import FileSettings
-from gateway.languages import LANGUAGES
-from gateway.place_picture import PlacePicture
+from gateway.home_picture import PlacePicture
+from gateway.i18n import LANGUAGES
 
 _DEMO_SECRET = "onehall-demo-secret"  # noqa: S105 the demo client's, refused in production below
 

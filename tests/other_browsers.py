@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from cli.demo import PASSWORD
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.processes import wait_until
 from tests.web_driver import SECONDS, Driver, Fault, driving
 
@@ -63,7 +63,7 @@ class Window:
         wait_until(f"{text!r} is in {selector}", lambda: text in self._text_of(selector), SECONDS)
 
     def _leave(self, control: str) -> None:
-        # a press on a page that nobody can have seen yet is ignored (gateway/pages/first_moment.py)
+        # a press on a page that nobody can have seen yet is ignored (gateway/web/double_submit_guard.py)
         wait_until("the page is seen", lambda: not self._driver.find("[name=_seen_at]"), SECONDS)
         (before,) = self._driver.find("html")
         self._driver.do(f"element/{control}/click")

@@ -4,11 +4,11 @@ register for as long as a test lets them hang. So the test need not be faster th
 import runpy
 import sys
 
-from gateway import upstreams
+from gateway.auth import external_login_client
 from services.identity.persons import registry
 from services.identity.upstreams import asking
 
-_TIMEOUTS = ((upstreams, "SECONDS"), (asking, "SECONDS"), (registry, "_SECONDS"))
+_TIMEOUTS = ((external_login_client, "SECONDS"), (asking, "SECONDS"), (registry, "_SECONDS"))
 
 if __name__ == "__main__":
     for module, name in _TIMEOUTS:

@@ -102,7 +102,7 @@ def choose_sms(session: Session, subject: str) -> None:
 
 MOST = 100
 """For how many people the addresses can be requested at once. The gateway refuses more
-(`gateway.api.contact_schemas`)."""
+(`gateway.api.internal.contact_schemas`)."""
 
 
 class Directory:

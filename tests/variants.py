@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import LANGUAGES
+from gateway.i18n import LANGUAGES
 
 
 def long(*values: Any, id: str | None = None) -> Any:  # noqa: A002 (as in `pytest.param`)

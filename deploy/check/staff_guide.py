@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from gateway.languages import CATALOGUES, Catalogue
-from gateway.pages.staff_guide import GROUPS, Group
+from gateway.i18n import CATALOGUES, Catalogue
+from gateway.pages.department.staff_guide import GROUPS, Group
 
 ROOT: Final = Path(__file__).resolve().parents[2]
 PAGES: Final = {"en": Path("docs", "staff-guide.md"), "zh-Hans": Path("docs", "zh-Hans", "staff-guide.md")}

@@ -55,9 +55,9 @@ MADE = (
     Made(
         "fonts",
         "fetching the fonts that documents embed",
-        "gateway.certificates.fonts.build",
-        Path("gateway/certificates/fonts/build"),
-        MadeFrom(environment.FOLDER / "fonts-made-from", ("gateway/certificates/fonts/package-lock.json",)),
+        "gateway.fonts.build",
+        Path("gateway/fonts/build"),
+        MadeFrom(environment.FOLDER / "fonts-made-from", ("gateway/fonts/package-lock.json",)),
     ),
 )
 TEST_MODULES = Made(

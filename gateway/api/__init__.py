@@ -1,67 +1,48 @@
 """The REST API, `/api/v1`. Each subject, such as cases or documents, has a module of its own."""
 
-from gateway.api import (
-    access_log,
-    assurance,
-    bulletins,
-    cases,
-    codes,
-    contacts,
-    declarations,
-    deliveries,
-    documents,
-    drafts,
-    encounters,
-    evidence,
-    inbox,
-    items,
-    joint_cases,
-    mandates,
-    messages,
-    notes,
-    pictures,
-    presence,
-    progress,
-    ratings,
-    rectifications,
-    results,
-    second_officer,
-    standard_texts,
-    statistics,
-    subscriptions,
-    uploads,
-    webhooks,
-)
+from gateway.api.account import access_log, inbox, mandates
+from gateway.api.bulletins import bulletins
+from gateway.api.cases import cases, delivery_status, progress
+from gateway.api.casework import notes, second_officer_confirmation
+from gateway.api.counter import identity_assurance, presence_proofs
+from gateway.api.department import standard_texts, statistics, subscriptions, webhooks
+from gateway.api.documents import declarations, documents, evidence, resumable_uploads
+from gateway.api.feedback import messages, rectifications
+from gateway.api.filing import drafts, service_items
+from gateway.api.internal import contacts, otp_delivery
+from gateway.api.joint import joint_cases
+from gateway.api.ratings import encounters, pictures, ratings
+from gateway.api.results import results
 
 PREFIX = "/api/v1"
 
 ROUTERS = tuple(
     part.router
     for part in (
-        items,
+        service_items,
         cases,
         notes,
         progress,
         joint_cases,
         results,
-        second_officer,
+        second_officer_confirmation,
         statistics,
         drafts,
         documents,
         declarations,
         evidence,
-        uploads,
+        resumable_uploads,
         ratings,
         encounters,
         rectifications,
         inbox,
-        deliveries,
+        delivery_status,
         contacts,
-        codes,
+        otp_delivery,
         access_log,
         mandates,
-        presence,
-        assurance,
+        presence_proofs,
+        identity_assurance,
         subscriptions,
         webhooks,
         bulletins,

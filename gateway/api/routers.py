@@ -5,7 +5,7 @@ from __future__ import annotations
 from fastapi import APIRouter, Depends
 from fastapi.routing import APIRoute
 
-from gateway.api.parameters import require_known
+from gateway.api.query_validation import require_known
 from gateway.api.schemas import PROBLEMS
 
 

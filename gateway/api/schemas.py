@@ -24,7 +24,7 @@ from pydantic_core import PydanticCustomError
 from typing_extensions import TypeAliasType
 
 from contracts import typed
-from gateway.limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
+from gateway.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
 
 MAX_LIMIT = 100
 _MOST_NESTED = 100

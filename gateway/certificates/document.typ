@@ -73,7 +73,7 @@
   if said.valid != none { block(above: 5mm, inset: (x: 3mm), sticky: true, text(weight: "bold", said.valid)) }
 }
 
-// gateway/official_seals/placing.py finds the date and puts the seal over it: 40 mm wide, from 32 mm above the middle of
+// gateway/official_seals/seal_position.py finds the date and puts the seal over it: 40 mm wide, from 32 mm above the middle of
 // the date to 8 mm below. This block keeps that space free of everything but the issuer and the date.
 #let closing = block(above: 4mm, breakable: false, grid(
   columns: (74mm, 1fr),

@@ -17,9 +17,9 @@ from typing import Any, Final
 import typst
 
 from contracts import typed
+from gateway.fonts import FONTS
 
 _HERE = Path(__file__).parent
-FONTS: Final = _HERE / "fonts" / "build"
 _STANDARDS: Final = ["ua-1", "a-2a"]
 _NOT_IN_FONT = re.compile('the text `"(.+?)"` could not be displayed')
 _ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
@@ -50,7 +50,7 @@ class DocumentUnmade(Exception):
 
 def make(said: dict[str, Any], template: Path = _DOCUMENT) -> bytes:
     """Return a PDF that is made from a template and its data. By default, the template is the document of a result,
-    with the data from `gateway.certificates.wording`.
+    with the data from `gateway.certificates.texts`.
 
     This keeps a processor busy: call it in a thread.
 
@@ -138,7 +138,7 @@ def _compiler(template: str) -> Any:
 @cache
 def _fonts() -> Any:
     if not FONTS.is_dir():
-        raise DocumentUnmade("the fonts are missing: run `python -m gateway.certificates.fonts.build`")
+        raise DocumentUnmade("the fonts are missing: run `python -m gateway.fonts.build`")
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[str(FONTS)])
 
 

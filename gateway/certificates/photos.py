@@ -6,7 +6,7 @@ import base64
 from typing import Any, Final
 
 from contracts.files import JPEG, MEDIA_TYPES
-from gateway.files.printed import printed
+from gateway.files.images.certificate_photo import printed
 from gateway.files.store import FileStore, store_answers
 
 _FRAME: Final = 'xmlns="http://www.w3.org/2000/svg" viewBox="0 0 35 45"'

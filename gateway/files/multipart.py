@@ -16,7 +16,7 @@ from python_multipart.exceptions import FormParserError, MultipartParseError
 from python_multipart.multipart import MultipartParser, parse_options_header
 from starlette.datastructures import FormData, UploadFile
 
-from gateway.files.names import read_disposition
+from gateway.files.upload_names import read_disposition
 
 MOST_FIELDS = 200
 MOST_TYPED = 1_000_000

@@ -15,15 +15,15 @@ from starlette.responses import Response
 from contracts.actors import Actor
 from contracts.errors import IdempotencyKeyReused, InvalidInput, ServiceError
 from contracts.files import ENDINGS_OF_PICTURES, MAX_SENT, MEDIA_TYPES, PICTURES, most_sent, takes_pictures
-from gateway.files.checking import Checker
-from gateway.files.giving import headers_of, stream
+from gateway.files.download import headers_of, stream
+from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
-from gateway.files.names import name_of
-from gateway.files.receiving import part_name, receive
-from gateway.files.refusal import FileRefused
 from gateway.files.store import FileStore, in_thread
+from gateway.files.upload_checks import Checker
+from gateway.files.upload_names import name_of
+from gateway.files.upload_streaming import part_name, receive
 from gateway.rpc.client import Rpc
-from gateway.services import cases
+from gateway.rpc_methods import cases
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 _INTERNAL: Final = ("parts", "extension", "types", "most_bytes", "is_printed", "is_there")

@@ -29,7 +29,7 @@ from fsspec.spec import AbstractBufferedFile
 from chassis.observability import dependency_health
 from contracts.errors import ServiceUnavailable
 from contracts.files import MAX_BYTES
-from gateway.files.refusal import FileMissing
+from gateway.files.errors import FileMissing
 
 log = logging.getLogger(__name__)
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from gateway.certificates.giving import SEALED_LANGUAGE
-from gateway.certificates.wording import date_line
-from gateway.languages import CATALOGUES
-from gateway.official_seals.placing import place_of
+from gateway.certificates.download import SEALED_LANGUAGE
+from gateway.certificates.texts import date_line
+from gateway.i18n import CATALOGUES
+from gateway.official_seals.seal_position import place_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed
 
 OFD: Final = "application/ofd"

@@ -10,12 +10,12 @@ from chassis.config.settings import load
 from chassis.observability import dependency_health, http_server, logs
 from gateway.files.store import FileStore
 from gateway.official_seals import http_service
-from gateway.official_seals.sealer import Sealer
 from gateway.official_seals.service import connector
 from gateway.official_seals.settings import SealerSettings
+from gateway.official_seals.worker import Sealer
 from gateway.rpc import Rpc
 from gateway.rpc.broker import Broker
-from gateway.rpc.direct import Direct
+from gateway.rpc.http_fallback import Direct
 
 
 async def run(settings: SealerSettings) -> None:

@@ -1,112 +1,111 @@
 """The list of all pages with their addresses. Some pages, such as those of items and cases, are the same at every place
-(`gateway.places`). Their addresses begin with the path of the place."""
+(`gateway.auth.channels`). Their addresses begin with the path of the place."""
 
 from fastapi import APIRouter
 
-from gateway.pages import (
-    about,
+from gateway.auth.channels import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE
+from gateway.pages.account import (
     access_log,
-    account,
-    addresses_of_account,
-    answers,
-    app,
-    app_files,
-    app_offline,
-    appointments,
-    auditor,
-    bringing,
-    browser_notices,
-    bulletin_uploads,
-    bulletins,
-    calling,
-    case_actions,
-    case_lists,
-    cases,
-    certificates,
-    changed_files,
-    code_sign_in,
-    corrections,
-    counter_assurance,
-    counter_recovery,
-    declaration_checks,
-    department,
-    department_bulletins,
-    device,
-    documents,
-    drafts,
-    evidence,
-    evidence_requests,
-    family,
-    fetching,
-    figures,
-    given_up,
-    hall,
-    home,
+    account_management,
+    contact_details,
+    device_approval,
+    dispute_change,
+    external_login,
     inbox,
-    items,
-    joint,
-    letters,
+    mandate_requests,
     mandates,
-    mending,
-    message_form,
-    message_texts,
-    message_threads,
-    messages,
-    news,
-    not_me,
-    offers,
-    operator,
-    opinion_workbooks,
-    opinions,
-    other_browser,
-    own_account,
-    papers,
-    passkeys,
-    person_cases,
-    pictures,
+    notification_preferences,
+    overview,
     postal_address,
-    preferences,
-    progress,
-    rate,
-    rated_places,
-    rating_screen,
-    ratings,
-    receipts,
-    recovering,
-    rectifications,
-    registering,
-    results,
-    said,
-    second_step,
+    push_notifications,
+    registration,
     security,
     sessions,
-    sign_in,
-    signed_out,
+    unsubscribe,
+)
+from gateway.pages.admin import audit_log, failed_deliveries, notification_templates, staff_accounts
+from gateway.pages.app import home as app
+from gateway.pages.app import manifest_and_service_worker, offline
+from gateway.pages.auth import otp_sign_in, passkeys, password_reset, sign_in, signed_out, two_factor
+from gateway.pages.bulletins import editor, public
+from gateway.pages.bulletins import uploads as bulletin_uploads
+from gateway.pages.cases import (
+    case_lists,
+    corrections,
+    delivery_status,
+    detail,
+    joint_case,
+    live_updates,
+    move_or_delete_file,
+    progress_by_code,
+    receipts,
+    search,
+    worklist,
+)
+from gateway.pages.casework import (
+    applicant_calls,
+    appointments,
+    case_actions,
+    consultations,
+    declaration_checks,
+    second_officer_confirmation,
+    undo_entry,
+)
+from gateway.pages.counter import (
+    account_recovery,
+    application_form,
+    identity_check,
+    receipt,
+    sign_in_and_visits,
+    visit,
+    written_authority,
+)
+from gateway.pages.counter import message_form as message
+from gateway.pages.department import (
+    case_systems,
+    letters,
+    monthly_findings,
     staff_guide,
     standard_texts,
     statistics,
-    systems,
-    taking_back,
-    undoing,
-    unsubscribing,
-    uploads,
-    upstreams,
-    verify,
     webhooks,
-    work,
 )
-from gateway.pages.counter import authority, form, message, receipt, visit
-from gateway.pages.filing import begin, check, confirmation, handing_in, questions, saving, tasks
-from gateway.pages.kiosk import by_phone, by_qr, idle, start
+from gateway.pages.department import home as department
+from gateway.pages.documents import attachments, evidence, evidence_requests, phone_upload, preview, resumable_uploads
+from gateway.pages.feedback import (
+    common_topics,
+    message_form,
+    message_threads,
+    public_answers,
+    public_statistics,
+    rated_venues,
+    rectifications,
+    xlsx_exports,
+)
+from gateway.pages.filing import (
+    autosave,
+    begin,
+    documents,
+    draft_actions,
+    questions,
+    quick_filing,
+    registry_prefill,
+    review,
+    task_list,
+)
+from gateway.pages.home import about, hidden_recommendations, index, service_item
 from gateway.pages.kiosk import progress as kiosk_progress
-from gateway.pages.kiosk_filing.routes import ROUTERS as KIOSK_FILING
-from gateway.places import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE
+from gateway.pages.kiosk import session_timeout, sign_in_by_phone, sign_in_by_qr, start
+from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
+from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
+from gateway.pages.results import case_result, certificates, verify
+from gateway.web import download_fallback
 
 ROUTERS: list[tuple[APIRouter, str]] = []
 """The routers of all pages. Each has the path that is put before the addresses of its routes."""
 
-OF_CASES = (cases, case_actions, corrections, changed_files)
-FILING = (begin, confirmation, tasks, saving, questions, handing_in, check)
+OF_CASES = (detail, case_actions, corrections, move_or_delete_file)
+FILING = (begin, quick_filing, task_list, autosave, questions, documents, review)
 
 
 def _add(router: APIRouter, path: str = "") -> None:
@@ -114,109 +113,138 @@ def _add(router: APIRouter, path: str = "") -> None:
 
 
 for part in (
-    home,
+    index,
     about,
-    offers,
-    items,
+    hidden_recommendations,
+    service_item,
     case_lists,
     *OF_CASES,
-    joint,
-    drafts,
+    joint_case,
+    draft_actions,
     *FILING,
-    fetching,
-    documents,
-    uploads,
-    ratings,
-    messages,
-    message_texts,
-    given_up,
-    browser_notices,
+    registry_prefill,
+    attachments,
+    resumable_uploads,
+    rate_own_case,
+    delivery_status,
+    notification_templates,
+    failed_deliveries,
+    push_notifications,
     inbox,
-    account,
+    overview,
     security,
     sessions,
     access_log,
-    family,
+    mandate_requests,
     mandates,
     department,
     webhooks,
     sign_in,
     signed_out,
-    upstreams,
-    code_sign_in,
-    second_step,
+    external_login,
+    otp_sign_in,
+    two_factor,
     passkeys,
-    recovering,
-    not_me,
-    results,
-    other_browser,
+    password_reset,
+    dispute_change,
+    case_result,
+    download_fallback,
     verify,
-    addresses_of_account,
-    preferences,
-    unsubscribing,
+    contact_details,
+    notification_preferences,
+    unsubscribe,
 ):
     _add(part.router)
 for address in (
-    registering.router,
+    registration.router,
     certificates.router,
-    progress.router,
-    progress.codes,
+    progress_by_code.router,
+    progress_by_code.codes,
     declaration_checks.router,
-    taking_back.router,
-    opinions.router,
+    second_officer_confirmation.router,
+    consultations.router,
     appointments.router,
-    undoing.router,
-    calling.router,
+    undo_entry.router,
+    applicant_calls.router,
     evidence.on_case,
     evidence.own,
     rectifications.of_case,
-    own_account.router,
-    own_account.closed,
+    account_management.router,
+    account_management.closed,
     security.well_known,
-    counter_assurance.router,
-    counter_recovery.router,
+    identity_check.router,
+    account_recovery.router,
 ):
     _add(address)
 for before in ("", APP_PLACE.base, VISIT_PLACE.base):
     # not at a kiosk, since people do not stay there
-    _add(news.router, before)
+    _add(live_updates.router, before)
     _add(receipts.router, before)
 for before in ("", APP_PLACE.base):
-    _add(papers.router, before)
+    _add(preview.router, before)
 for before in ("", HALL_PLACE.base):
     _add(staff_guide.router, before)
 for before in ("/account", VISIT_PLACE.base):
     _add(postal_address.router, before)
-for part in (start, by_phone, by_qr, idle, kiosk_progress):
+for part in (start, sign_in_by_phone, sign_in_by_qr, session_timeout, kiosk_progress):
     _add(part.router)
-for part in (device, hall, app, app_files, app_offline):
+for part in (device_approval, sign_in_and_visits, app, manifest_and_service_worker, offline):
     _add(part.router)
 for at in (APP_PLACE, KIOSK_PLACE):
-    for part in (items, case_lists, *OF_CASES, joint, drafts, documents, ratings, results):
+    for part in (
+        service_item,
+        case_lists,
+        *OF_CASES,
+        joint_case,
+        draft_actions,
+        attachments,
+        rate_own_case,
+        case_result,
+    ):
         _add(part.router, at.base)
-for part in (*FILING, uploads):
+for part in (*FILING, resumable_uploads):
     _add(part.router, APP_PLACE.base)
 for address in KIOSK_FILING:
     _add(address, KIOSK_PLACE.base)
-for part in (offers, browser_notices, inbox, device, messages, pictures):
+for part in (hidden_recommendations, push_notifications, inbox, device_approval, delivery_status, pictures):
     _add(part.router, APP_PLACE.base)
 _add(certificates.router, APP_PLACE.base)
 for at in (APP_PLACE, KIOSK_PLACE, VISIT_PLACE):
-    _add(progress.codes, at.base)
+    _add(progress_by_code.codes, at.base)
     _add(evidence.on_case, at.base)
-    _add(fetching.router, at.base)
+    _add(registry_prefill.router, at.base)
 # without ratings, since nobody can rate for somebody else
-for part in (items, case_lists, *OF_CASES, joint, drafts, *FILING, documents, uploads, results):
+for part in (
+    service_item,
+    case_lists,
+    *OF_CASES,
+    joint_case,
+    draft_actions,
+    *FILING,
+    attachments,
+    resumable_uploads,
+    case_result,
+):
     _add(part.router, VISIT_PLACE.base)
-for part in (visit, form, receipt, message, authority, rating_screen):
+for part in (visit, application_form, receipt, message, written_authority, counter_qr_screen):
     _add(part.router, VISIT_PLACE.base)
-for part in (work, person_cases, mending, statistics, operator, auditor, evidence_requests, rectifications, said):
+for part in (
+    worklist,
+    search,
+    monthly_findings,
+    statistics,
+    staff_accounts,
+    audit_log,
+    evidence_requests,
+    rectifications,
+    common_topics,
+):
     _add(part.router)
-_add(opinion_workbooks.router)
-_add(bringing.router)
-for part in (rated_places, rate, pictures, bulletins, department_bulletins, bulletin_uploads, letters, figures):
+_add(xlsx_exports.router)
+_add(phone_upload.router)
+for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
 _add(standard_texts.router)
-_add(systems.router)
-for address in (message_form.router, message_threads.own, message_threads.work, answers.router):
+_add(case_systems.router)
+for address in (message_form.router, message_threads.own, message_threads.work, public_answers.router):
     _add(address)

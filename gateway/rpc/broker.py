@@ -29,8 +29,8 @@ from chassis.observability import dependency_health
 from contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
 from contracts.errors import ServiceUnavailable
 from contracts.topology import SERVICES
+from gateway.rpc.broker_probe import CONFIRM_SECONDS, LOOK_SECONDS, Blocked, Trials
 from gateway.rpc.calls import Call, ConnectionLost
-from gateway.rpc.trials import CONFIRM_SECONDS, LOOK_SECONDS, Blocked, Trials
 
 REPLY_QUEUE_TTL = 300_000
 HEARTBEAT = 5

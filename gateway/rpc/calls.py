@@ -18,7 +18,7 @@ from contracts.errors import ERROR_OF_PATH
 P = ParamSpec("P")
 Result = TypeVar("Result")
 Method = Callable[Concatenate[Any, P], Result]
-"""A method of a service, named as in `gateway.services`."""
+"""A method of a service, named as in `gateway.rpc_methods`."""
 
 
 class InternalError(Exception):
@@ -66,7 +66,7 @@ class Call:
 
 class Calls:
     """Makes calls in the name of one actor, or of nobody. A call names a method, and has its arguments:
-    `rpc.by(actor).call(cases.get_case, number)`. `gateway.services` has the names, and mypy checks the arguments."""
+    `rpc.by(actor).call(cases.get_case, number)`. `gateway.rpc_methods` has the names, and mypy checks the arguments."""
 
     def __init__(self, send: Callable[[Call], Awaitable[Any]], actor: Actor | None = None) -> None:
         self._send = send

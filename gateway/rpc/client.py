@@ -14,19 +14,19 @@ from fastapi import Request
 from contracts.actors import Actor
 from contracts.errors import ServiceError, ServiceUnavailable
 from gateway import metrics
-from gateway.heads import require_harmless
+from gateway.http.head_requests import require_harmless
+from gateway.rpc.batching import Together
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, Calls, ConnectionLost, fields_of, result_of
-from gateway.rpc.direct import Direct
-from gateway.rpc.together import Together
-from gateway.services import identity
+from gateway.rpc.http_fallback import Direct
+from gateway.rpc_methods import identity
 
 log = logging.getLogger(__name__)
 
 
 class Transport(Protocol):
-    """Something that can send a call to a service and return its reply. `gateway.rpc.broker` and `gateway.rpc.direct`
-    have one each."""
+    """Something that can send a call to a service and return its reply. `gateway.rpc.broker` and
+    `gateway.rpc.http_fallback` have one each."""
 
     async def call(self, call: Call) -> dict[str, Any]: ...
 

@@ -1,7 +1,7 @@
 // Ends a kiosk's session when nobody uses it. The time begins again with each touch, so a page that somebody reads and
 // touches does not end, and keeps what was typed. Then the page shows a countdown, and ends if nobody answers. Without
 // scripts, the header `Refresh` does the same. While this script runs, that header has no effect
-// (`gateway.pages.kiosk.idle`).
+// (`gateway.pages.kiosk.session_timeout`).
 "use strict";
 
 (() => {

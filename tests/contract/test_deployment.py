@@ -504,7 +504,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     for name in (*files, *locks, "pyproject.toml", "setup.py", "MANIFEST.in", "README.md", "LICENSE"):
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
-    for made in ("gateway/static/build", "gateway/certificates/fonts/build"):
+    for made in ("gateway/static/build", "gateway/fonts/build"):
         # set-up has made these files. They are copied, and are newer than their sources, so the build does not make
         # them again
         shutil.copytree(ROOT / made, tmp_path / "source" / made, copy_function=shutil.copyfile)

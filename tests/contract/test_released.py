@@ -21,7 +21,7 @@ from departments.__main__ import main as subscribe
 from departments.answering import main as answer
 from departments.dead import main as dead
 from departments.triggering import main as trigger
-from gateway.api.callers import SCOPES
+from gateway.api.authentication import SCOPES
 from services.cases.service import CasesService
 from services.identity.service import IdentityService
 from services.notify.service import NotifyService

@@ -19,7 +19,7 @@ from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
-from gateway.rpc.direct import Direct
+from gateway.rpc.http_fallback import Direct
 from gateway.settings import GatewaySettings
 from services.identity.demo import PARTICULARS
 from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor

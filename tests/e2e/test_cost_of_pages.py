@@ -29,7 +29,7 @@ from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
-from gateway.rpc.direct import Direct
+from gateway.rpc.http_fallback import Direct
 from gateway.settings import GatewaySettings
 from onehall.local.platform import Platform
 from services.cases.service import CasesService

@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 
 from cli import oidc
 from cli.demo import ITEM, PASSWORD, SECRET
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.processes import wait_until
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 - fixtures
 from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number

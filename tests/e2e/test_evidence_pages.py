@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import require_for_everybody
 from tests.processes import wait_until

@@ -5,7 +5,7 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.i18n import CATALOGUES, LANGUAGES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE, require_for_everybody
 from tests.counted_ways import Cost, CountedWay

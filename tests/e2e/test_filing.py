@@ -11,7 +11,7 @@ from PIL import Image, ImageFilter
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from cli.demo import ITEM
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.accessibility import PHONE
 from tests.counted_ways import Cost, CountedWay
 from tests.support.e2e.pages import base, browser, sign_in_unseen, visiting  # noqa: F401

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from gateway.pages.unsent import SEEN_AT
+from gateway.web.form_recovery import SEEN_AT
 from tests.id_numbers import new_credit_code
 from tests.kiosks import at_kiosk
 from tests.people import People

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.variants import long, ways
 

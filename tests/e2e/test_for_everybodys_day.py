@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE
 from tests.processes import wait_until

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.cases.drafts.domain import MOST_DRAFTS
 from tests import accessibility
 from tests.accessibility import require_for_everybody

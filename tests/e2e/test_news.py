@@ -8,7 +8,7 @@ import httpx2
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.people import People
 from tests.support.e2e.pages import base, browser, open_signed_in, press, sign_in_unseen, visiting  # noqa: F401
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 from pypdf import PdfReader
 
 from cli.demo import ITEM
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.i18n import CATALOGUES, LANGUAGES
 from tests import accessibility
 from tests.accessibility import NARROW, PHONE, WIDE, require_fitting, require_for_everybody  # noqa: F401 (for others)
 from tests.debian_servers import free_port

@@ -10,7 +10,7 @@ import httpx2
 import pytest
 
 from cli.demo import ITEM, SECRET
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.page_client import browsing, text_of
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.processes import wait_until
 from tests.push_service import SETTINGS, PushService
 from tests.support.e2e.pages import base, browser, open_signed_in, press, visiting

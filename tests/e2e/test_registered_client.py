@@ -20,7 +20,7 @@ from joserfc.jwk import ECKey
 from playwright.sync_api import Page, expect
 
 from cli.demo import PASSWORD
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.identity.oauth.client_assertion import TYPE
 from tests.accessibility import require_for_everybody
 from tests.processes import wait_until

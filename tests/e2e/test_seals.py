@@ -13,7 +13,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from onehall.local.platform import Platform
 from onehall.local.seal_authority import ROOT
 from tests.documents import checked

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
 from tests.processes import wait_until

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from gateway.languages import LANGUAGES
+from gateway.i18n import LANGUAGES
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 (two are fixtures)
 from tests.unit.files import picture
 from tests.variants import with_and_without_scripts, with_scripts

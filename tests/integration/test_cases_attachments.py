@@ -25,7 +25,7 @@ from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved
 from contracts.files import MAX_BYTES, MAX_SENT
-from gateway.files.receiving import part_name, receive
+from gateway.files.upload_streaming import part_name, receive
 from onehall.local.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases import seals

@@ -13,8 +13,8 @@ from sqlalchemy import text
 from chassis.migrate import migrate
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
-from gateway.findings import list_findings
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
+from gateway.usecases.monthly_findings import list_findings
 from services.cases import commands
 from services.cases import store as case_store
 from services.cases.application import Application

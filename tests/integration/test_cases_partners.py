@@ -24,7 +24,7 @@ from chassis.relay.replay_store import heard_by
 from contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
 from contracts.events import CaseRatingChanged, CaseRectificationOpened
 from contracts.filters import matches
-from gateway.services import cases
+from gateway.rpc_methods import cases
 from services.cases import changing, commands, store
 from services.cases.attachments.commands import save_checked
 from services.cases.catalogue.files import shipped

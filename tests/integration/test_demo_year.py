@@ -13,8 +13,8 @@ from cli.demo_year import count, have_written, last_month
 from cli.invented_cases import DEPARTMENT, Person, Staff, Year
 from contracts.actors import Actor
 from contracts.id_numbers import with_check_digit
-from gateway.findings import chosen, list_findings
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
+from gateway.usecases.monthly_findings import chosen, list_findings
 from services.cases.mending import counting
 from services.cases.mending.queries import get_findings
 from services.rating.saying import store as said_store

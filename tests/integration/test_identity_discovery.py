@@ -9,8 +9,8 @@ import pytest
 
 from contracts.actors import FILE_SCOPE
 from contracts.errors import InvalidInput
-from gateway import oauth
-from gateway.languages import LANGUAGES
+from gateway.i18n import LANGUAGES
+from gateway.pages.auth import oauth_endpoints
 from services.identity.clients.domain import AUTH_METHODS, GRANTS, PROGRAM_SCOPES, SCOPES
 from services.identity.oauth.protocol import ENDPOINTS
 from services.identity.sessions import commands as sessions
@@ -119,7 +119,7 @@ def test_the_gateway_serves_every_endpoint(document):
 
 def test_every_endpoint_that_the_gateway_serves_is_said(document):
     said = {url.removeprefix(BASE) for url in endpoints_of(document).values()}
-    served = {route.path for route in oauth.router.routes if route.path.startswith("/oauth/")}
+    served = {route.path for route in oauth_endpoints.router.routes if route.path.startswith("/oauth/")}
     # each client gets this address when it registers
     assert served - said == {"/oauth/register/{client_id}"}
 

@@ -4,7 +4,7 @@ import pyotp
 import pytest
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.accessibility import require_for_everybody
 from tests.e2e.conftest import accessibility_check  # noqa: F401
 from tests.integration.door import open_door

@@ -14,12 +14,12 @@ from sqlalchemy import text
 
 from chassis.observability import dependency_health
 from contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
-from gateway.files.receiving import part_with
 from gateway.files.store import FileStore
-from gateway.official_seals import http_service, sealer
+from gateway.files.upload_streaming import part_with
+from gateway.official_seals import http_service, worker
 from gateway.official_seals.documents import ASKED, OFD
-from gateway.official_seals.sealer import Sealer
 from gateway.official_seals.service import NoAnswer, Sealed
+from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
 from onehall.local import seal_authority, seal_service
 from services.cases import commands
@@ -213,7 +213,7 @@ def test_a_service_that_is_busy_is_asked_again_ever_more_rarely_and_at_least_dai
 
 
 def test_a_service_that_does_not_answer_in_time_is_asked_again(city, monkeypatch):
-    monkeypatch.setattr(sealer, "ANSWER_SECONDS", 0.05)
+    monkeypatch.setattr(worker, "ANSWER_SECONDS", 0.05)
 
     class Late:
         async def seal(self, _):
@@ -267,7 +267,7 @@ def test_a_service_may_take_its_time_and_gets_the_same_document_again(city, monk
     assert seal.identifier == f"seal-{seal.id}"
     asked = city.store.read(seal.id, ASKED)
     # a later release would make another document
-    monkeypatch.setattr(sealer, "draw_up", None)
+    monkeypatch.setattr(worker, "draw_up", None)
     city.later += timedelta(seconds=10)
     city.seal()
     assert city.sealed(number).startswith(asked)

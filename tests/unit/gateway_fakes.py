@@ -20,10 +20,10 @@ from chassis.webhooks.ssrf_guard import HostNotFound
 from contracts.actors import Actor
 from contracts.files import MAX_BYTES
 from gateway.app import create_app
-from gateway.endpoints import Endpoints
-from gateway.heads import require_harmless
+from gateway.http.head_requests import require_harmless
 from gateway.rpc.calls import Call, Calls
 from gateway.settings import GatewaySettings
+from gateway.usecases.webhook_url_check import Endpoints
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})

@@ -17,14 +17,14 @@ from pathlib import Path
 from typing import IO
 
 from chassis.util import libheif
-from gateway.files import apart
+from gateway.files import sandbox_runner
 from tests.support.repository import ROOT
 
 _PARENT = os.getppid()
 
 
 def use_much_memory(_: object) -> bytes:
-    return bytes(2 * apart.MEMORY)
+    return bytes(2 * sandbox_runner.MEMORY)
 
 
 def ignore_the_alarm(_: object) -> None:
@@ -42,7 +42,7 @@ def crash(_: object) -> None:
 
 
 def fit_with_outdated_libheif(file: IO[bytes]) -> bytes:
-    from gateway.files.fitting import fitted
+    from gateway.files.images.conversion import fitted
 
     libheif.MIN_VERSION = (99,)
     libheif.DEBIAN_12["libheif1"] = ("1.15.1-1", 99)

@@ -8,12 +8,15 @@ import pytest
 
 from chassis.db.rate_limits import Rule
 from contracts import errors, files, filters
-from gateway import limits, security, server
-from gateway.files import fitting, inspection, multipart, receiving, zips
-from gateway.files.refusal import FileRefused
+from gateway import input_limits
+from gateway.files import multipart, type_detection, upload_streaming, zip_validation
+from gateway.files.errors import FileRefused
+from gateway.files.images import conversion
 from gateway.files.service import refusal
-from gateway.languages import CATALOGUES
+from gateway.http import server
+from gateway.i18n import CATALOGUES
 from gateway.problems import sentence
+from gateway.web import csrf
 from services.cases import forms
 from services.cases.attachments import domain as attachments
 from services.cases.drafts.domain import MOST_DRAFTS
@@ -29,11 +32,11 @@ from tests.support.repository import ROOT
 from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
 
 KB, MB, MILLION = 2**10, 2**20, 10**6
-UNPACKED = (zips.MOST_UNPACKED // MB, zips.MOST_RATIO, zips.MOST_ENTRIES)
-PIXELS = (inspection.MOST_PIXELS_SENT // MILLION, inspection.MOST_PIXELS // MILLION)
+UNPACKED = (zip_validation.MOST_UNPACKED // MB, zip_validation.MOST_RATIO, zip_validation.MOST_ENTRIES)
+PIXELS = (type_detection.MOST_PIXELS_SENT // MILLION, type_detection.MOST_PIXELS // MILLION)
 ROWS: dict[str, tuple[int | Rule, ...]] = {
-    "body, without files": (security.MAX_BODY,),
-    "headers": (security.MAX_HEADERS // KB, server.MAX_BESIDE_BODY // KB),
+    "body, without files": (csrf.MAX_BODY,),
+    "headers": (csrf.MAX_HEADERS // KB, server.MAX_BESIDE_BODY // KB),
     "a form, a draft's answers, or `granted`": (forms.MAX_BYTES // KB, forms.MAX_BYTES, forms.MAX_DEPTH),
     "drafts of a person": (MOST_DRAFTS,),
     "a `note`": (forms.MAX_NOTE,),
@@ -41,7 +44,7 @@ ROWS: dict[str, tuple[int | Rule, ...]] = {
     "one assignment": (assigning.MOST, assigning.MOST_COLLEAGUES),
     "one CSV export": (export.MOST_ROWS,),
     "a file": (files.MAX_BYTES // MB,),
-    "a picture, which is made smaller": (files.MAX_SENT // MB, fitting.MOST_PAGES, *PIXELS),
+    "a picture, which is made smaller": (files.MAX_SENT // MB, conversion.MOST_PAGES, *PIXELS),
     "a DOCX or OFD when it is unpacked": UNPACKED,
     "files of a document": (attachments.MOST_OF_A_DOCUMENT,),
     "files of a draft or a case": (attachments.MOST_FILES, attachments.MOST_BYTES // MB),
@@ -49,14 +52,14 @@ ROWS: dict[str, tuple[int | Rule, ...]] = {
     "unfinished uploads of a person": (attachments.MOST_UPLOADING,),
     "parts of a resumable upload": (attachments.MOST_PARTS,),
     "other fields of a form with files": (multipart.MOST_FIELDS, multipart.MOST_TYPED // MILLION),
-    "an upload without data": (receiving.SILENCE_SECONDS,),
+    "an upload without data": (upload_streaming.SILENCE_SECONDS,),
     "subscriptions of an owner": (subscriptions.MOST_SUBSCRIPTIONS,),
     "new subscriptions and changed filters": (subscriptions.MOST_NEW_SUBSCRIPTIONS,),
     "a filter": (filters.MOST_VALUES, filters.MOST_PATTERNS),
     "one change of a filter": (subscriptions.MOST_CHANGED,),
     "replays of a subscription": (subscriptions.REPLAY_PAUSE.seconds, subscriptions.MOST_WAITING),
-    "a message or its answer": (limits.MAX_MESSAGE,),
-    "the comment of a rating": (limits.MAX_COMMENT,),
+    "a message or its answer": (input_limits.MAX_MESSAGE,),
+    "the comment of a rating": (input_limits.MAX_COMMENT,),
     "messages of a person": (WRITING,),
     "pictures of a person": (SENDING,),
     "downloads of one result by one person": (RESULT_DOWNLOAD,),
@@ -76,7 +79,7 @@ def test_the_guide_has_the_limits_of_the_code() -> None:
     guide = (ROOT / "docs/api.md").read_text()
     table = dict(re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", guide, re.MULTILINE))
     expected = {row: {each.burst if isinstance(each, Rule) else each for each in ROWS[row]} for row in ROWS}
-    assert limits.MAX_DEPTH == forms.MAX_DEPTH
+    assert input_limits.MAX_DEPTH == forms.MAX_DEPTH
     assert [row for row in ROWS if not expected[row] <= numbers_in(table[row])] == []
 
 
@@ -86,7 +89,7 @@ def test_the_text_of_a_fault_names_the_limit_in_every_language() -> None:
         (forms.fault("", "maxBytes", forms.MAX_BYTES), {forms.MAX_BYTES, forms.MAX_BYTES // KB}),
         (forms.fault("", "maxDepth", forms.MAX_DEPTH), {forms.MAX_DEPTH}),
         (too_large.faults[0], {7}),
-        (forms.fault("", "file", "too-large"), {files.MAX_BYTES // MB, files.MAX_SENT // MB, fitting.MOST_PAGES}),
+        (forms.fault("", "file", "too-large"), {files.MAX_BYTES // MB, files.MAX_SENT // MB, conversion.MOST_PAGES}),
         (forms.fault("", "file", "zip-bomb"), set(UNPACKED)),
         (forms.fault("", "file.parts", attachments.MOST_PARTS), {attachments.MOST_PARTS}),
     ]

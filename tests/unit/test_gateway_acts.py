@@ -6,24 +6,24 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import ServiceUnavailable
-from gateway import acts
 from gateway.app import ADDRESSES
-from gateway.requests import RequestContext
+from gateway.web import action_metrics
+from gateway.web.request_middleware import RequestContext
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
 COUNTED = {
-    ("POST", "/login"): acts.SIGN_IN,
-    ("GET", "/hall/callback"): acts.SIGN_IN,
-    ("POST", "/oauth/token"): acts.SIGN_IN,
-    ("POST", "/drafts/{draft:code}/submit"): acts.FILE,
-    ("POST", "/kiosk/drafts/{draft:code}/submit"): acts.FILE,
-    ("POST", "/api/v1/cases"): acts.FILE,
-    ("GET", "/cases/{number:code}"): acts.READ,
-    ("GET", "/drafts/{draft:code}"): acts.READ,
-    ("POST", "/cases/{number:code}/rating"): acts.RATE,
-    ("GET", "/cases/{number:code}/rating"): acts.READ,
-    ("GET", "/app/inbox"): acts.NEWS,
-    ("POST", "/cases/{number:code}/actions"): acts.OTHER,
+    ("POST", "/login"): action_metrics.SIGN_IN,
+    ("GET", "/hall/callback"): action_metrics.SIGN_IN,
+    ("POST", "/oauth/token"): action_metrics.SIGN_IN,
+    ("POST", "/drafts/{draft:code}/submit"): action_metrics.FILE,
+    ("POST", "/kiosk/drafts/{draft:code}/submit"): action_metrics.FILE,
+    ("POST", "/api/v1/cases"): action_metrics.FILE,
+    ("GET", "/cases/{number:code}"): action_metrics.READ,
+    ("GET", "/drafts/{draft:code}"): action_metrics.READ,
+    ("POST", "/cases/{number:code}/rating"): action_metrics.RATE,
+    ("GET", "/cases/{number:code}/rating"): action_metrics.READ,
+    ("GET", "/app/inbox"): action_metrics.NEWS,
+    ("POST", "/cases/{number:code}/actions"): action_metrics.OTHER,
 }
 
 
@@ -31,19 +31,19 @@ COUNTED = {
 def test_a_request_belongs_to_what_somebody_does(request_line, act):
     method, path = request_line
     assert any(route.path == path and method in route.methods for route in ADDRESSES.routes)
-    assert acts.act_of(method, path) == act
+    assert action_metrics.act_of(method, path) == act
 
 
 @pytest.mark.parametrize(
     ("path", "channel"), [("/cases", "web"), ("/app/cases", "app"), ("/kiosk/cases", "kiosk"), ("/hall/visit/", "hall")]
 )
 def test_a_page_belongs_to_a_channel(path, channel):
-    assert acts.channel_of(path) == channel
+    assert action_metrics.channel_of(path) == channel
 
 
 def test_a_program_is_no_channel_of_the_hall():
-    assert acts.channel_of_caller(Actor("dept-parks", "dept-parks")) == acts.PROGRAM
-    assert acts.channel_of_caller(Actor("sub-1", "kiosk", channel="kiosk")) == "kiosk"
+    assert action_metrics.channel_of_caller(Actor("dept-parks", "dept-parks")) == action_metrics.PROGRAM
+    assert action_metrics.channel_of_caller(Actor("sub-1", "kiosk", channel="kiosk")) == "kiosk"
 
 
 def _counted(door, act, channel, outcome):
@@ -53,26 +53,26 @@ def _counted(door, act, channel, outcome):
 
 def test_a_failure_is_counted_where_it_happened():
     door = make_door(FakeRpc({"identity.sign_in": ServiceUnavailable("database")}))
-    before = _counted(door, acts.SIGN_IN, "web", acts.FAILED)
+    before = _counted(door, action_metrics.SIGN_IN, "web", action_metrics.FAILED)
     answer = door.post("/login", data={"username": "jane", "password": "secret"})
     assert answer.status_code == 503
-    assert _counted(door, acts.SIGN_IN, "web", acts.FAILED) == before + 1
+    assert _counted(door, action_metrics.SIGN_IN, "web", action_metrics.FAILED) == before + 1
 
 
 def test_a_refusal_is_no_failure_and_a_monitor_is_nobody():
     door = make_door(FakeRpc())
-    before = _counted(door, acts.READ, "web", acts.DONE)
+    before = _counted(door, action_metrics.READ, "web", action_metrics.DONE)
     assert door.get("/api/v1/cases").status_code == 401
     door.request("HEAD", "/api/v1/cases")
-    assert _counted(door, acts.READ, "web", acts.DONE) == before + 1
+    assert _counted(door, action_metrics.READ, "web", action_metrics.DONE) == before + 1
 
 
 def test_the_time_of_a_slow_line_is_not_ours(monkeypatch):
     clock = iter([0.0, 400.0, 401.0, 500.0])
-    monkeypatch.setattr("gateway.requests.time.perf_counter", lambda: next(clock))
+    monkeypatch.setattr("gateway.web.request_middleware.time.perf_counter", lambda: next(clock))
     counted = []
-    monkeypatch.setattr("gateway.requests._account", lambda *_: None)
-    monkeypatch.setattr("gateway.requests._count_act", lambda *given: counted.append(given[-1]))
+    monkeypatch.setattr("gateway.web.request_middleware._account", lambda *_: None)
+    monkeypatch.setattr("gateway.web.request_middleware._count_act", lambda *given: counted.append(given[-1]))
 
     async def take(_scope, receive, send):
         while (await receive())["more_body"]:

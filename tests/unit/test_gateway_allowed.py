@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from contracts.actors import STAFF_ROLES
-from gateway.languages import CATALOGUES
-from gateway.pages.allowed import told
+from gateway.i18n import CATALOGUES
+from gateway.pages.auth.scope_descriptions import told
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
 CONSENT = {

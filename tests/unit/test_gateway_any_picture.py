@@ -15,11 +15,11 @@ from PIL import Image, ImageCms
 from pypdf import PdfReader
 
 from contracts.files import DEFAULT_TYPES, MAX_BYTES, PICTURES
-from gateway.files.checking import Checker
-from gateway.files.fitting import fitted
-from gateway.files.receiving import part_name
-from gateway.files.refusal import FileRefused
+from gateway.files.errors import FileRefused
+from gateway.files.images.conversion import fitted
 from gateway.files.store import FileStore
+from gateway.files.upload_checks import Checker
+from gateway.files.upload_streaming import part_name
 from tests.support.gateway.pictures import ID, Nothing
 from tests.unit import files
 from tests.unit.gateway_fakes import FakeRpc
@@ -177,7 +177,7 @@ def test_a_bomb_and_half_a_picture_are_refused(tmp_path: Path, content: bytes, f
 
 
 def test_a_photo_of_more_pixels_than_can_be_opened_at_once_becomes_smaller(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("gateway.files.fitting.MOST_PIXELS", 64 * 48 - 1)
+    monkeypatch.setattr("gateway.files.images.conversion.MOST_PIXELS", 64 * 48 - 1)
     assert opened(fitted(io.BytesIO(saved(halves(), "JPEG")), ["jpeg"], MAX_BYTES)).size == (32, 24)
     with pytest.raises(FileRefused, match="image-size"):
         fitted(io.BytesIO(saved(halves(), "BMP")), PICTURES, MAX_BYTES)

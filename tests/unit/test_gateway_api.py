@@ -12,7 +12,7 @@ from jsonschema import Draft202012Validator
 from jsonschema_specifications import REGISTRY
 from openapi_spec_validator import validate
 
-from gateway.catalogue import FRESH_SECONDS, Items
+from gateway.catalogue_cache import FRESH_SECONDS, Items
 from tests.support.gateway.api import EVERY_SCOPE, FILING, address_at, api_operations, describe
 from tests.unit.gateway_fakes import CASE, ITEM, FakeRpc, bearer, make_door
 

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from contracts.actors import OWN_CLIENTS
-from gateway.languages import LANGUAGES
-from gateway.pages.templates import STATIC
-from gateway.places import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE, WEB_PLACE
+from gateway.auth.channels import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE, WEB_PLACE
+from gateway.i18n import LANGUAGES
+from gateway.web.templates import STATIC
 from tests.support.gateway.channels import EMPTY, PAGE, at, forgotten, session_of
 from tests.unit.applicants import KeptDraft, submit
 from tests.unit.gateway_fakes import BASE, FILE, ITEM, Door, FakeRpc, make_door, make_token

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.counter import ANSWERS, FORM, serving
 from tests.support.gateway.sessions import signed_in

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.appointments import KINDS
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.casework.appointments import KINDS
 from services.cases.work.states import APPOINTMENTS
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, Door, FakeRpc, make_door, web_session
 

@@ -7,8 +7,8 @@ from urllib.parse import urljoin
 
 import pytest
 
-from gateway.assets import ASK_AGAIN, FOR_A_YEAR
-from gateway.pages.templates import STATIC, kept
+from gateway.web.static_files import ASK_AGAIN, FOR_A_YEAR
+from gateway.web.templates import STATIC, kept
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import NotFound, SessionEnded
-from gateway.pages.phone_tickets import Ticket
+from gateway.web.phone_upload_tokens import Ticket
 from tests.support.gateway.channels import at, session_of
 from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, documents_of
 

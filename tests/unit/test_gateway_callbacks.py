@@ -12,8 +12,8 @@ import pytest
 from fastapi import FastAPI
 
 from contracts.errors import ServiceUnavailable
-from gateway import callbacks
 from gateway.app import create_app
+from gateway.inbound import sms_callbacks
 from tests.unit.gateway_fakes import FakeRpc, addresses_for_people, make_door, make_settings
 
 SECRET = "a-secret-of-this-test-0123"
@@ -150,7 +150,7 @@ def test_reports_of_both_forms_may_come_together_and_one_without_an_end_is_left_
 
 
 def test_a_receipt_that_comes_too_early_is_told_once_more(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(callbacks, "_EARLY_SECONDS", 0)
+    monkeypatch.setattr(sms_callbacks, "_EARLY_SECONDS", 0)
     rpc = taking(True, True, True)
     assert post([TENCENT], rpc=rpc).status_code == 200
     assert len(rpc.calls) == 2

@@ -9,7 +9,7 @@ import pytest
 
 from chassis.observability import statusz
 from chassis.util import request_context
-from gateway.callers import FEWEST_REQUESTS, REQUESTS_COUNTED, CallerAddress, caller_address
+from gateway.http.client_ip import FEWEST_REQUESTS, REQUESTS_COUNTED, CallerAddress, caller_address
 from tests.unit.gateway_fakes import FakeRpc, make_door, make_settings
 
 OURS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]

@@ -5,7 +5,7 @@ import io
 import pytest
 from PIL import ExifTags, Image, PngImagePlugin
 
-from gateway.files.camera_data import only_pixels, without_camera_data
+from gateway.files.images.strip_metadata import only_pixels, without_camera_data
 from tests.support.gateway.pictures import taken
 
 

@@ -10,9 +10,9 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
-from gateway import case_rows as rows
-from gateway.languages import CATALOGUES
-from gateway.spreadsheets import FORMULA
+from gateway.exports import cases_csv as rows
+from gateway.exports.spreadsheets import FORMULA
+from gateway.i18n import CATALOGUES
 from tests.support.gateway.sessions import EMPTY, signed_in
 from tests.unit.gateway_fakes import CASE, NAME, FakeRpc, bearer, make_door
 from tests.workbooks import opened

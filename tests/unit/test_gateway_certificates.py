@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.cases.catalogue.files import shipped
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.results import NUMBER, RESULT

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput, NotFound
-from gateway.pages import preferences
+from gateway.pages.account import notification_preferences
 from services.notify.choices import topics
 from services.notify.domain import DEFAULT_CHANNELS
 from tests.unit.gateway_fakes import Door, FakeRpc, bearer, make_door, web_session
@@ -47,8 +47,12 @@ def fields(page: str) -> dict[str, list[str]]:
 
 
 def test_the_page_knows_the_topics_and_channels_of_notify() -> None:
-    assert (preferences.TOPICS, preferences.ACTION, preferences.WORK) == (topics.TOPICS, topics.ACTION, topics.WORK)
-    assert preferences.CHANNELS == DEFAULT_CHANNELS
+    assert (notification_preferences.TOPICS, notification_preferences.ACTION, notification_preferences.WORK) == (
+        topics.TOPICS,
+        topics.ACTION,
+        topics.WORK,
+    )
+    assert notification_preferences.CHANNELS == DEFAULT_CHANNELS
 
 
 @pytest.mark.parametrize("roles", [[], ["officer"]])

@@ -12,9 +12,9 @@ import pytest
 
 from contracts.files import MAX_BYTES
 from deploy.check import compose
-from gateway.files.refusal import FileRefused
-from gateway.files.scanner import Clamd, ScannerAway
-from gateway.files.zips import MOST_UNPACKED
+from gateway.files.errors import FileRefused
+from gateway.files.virus_scanner import Clamd, ScannerAway
+from gateway.files.zip_validation import MOST_UNPACKED
 from onehall.local.virus_scanner import EICAR
 from tests.processes import wait_until
 from tests.support.repository import ROOT

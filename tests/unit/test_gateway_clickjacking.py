@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from contracts.errors import SessionEnded, SignInRefused
 from gateway.app import create_app
-from gateway.content_policy import policy_for_redirect
+from gateway.http.content_security_policy import policy_for_redirect
 from tests.unit.gateway_fakes import FakeRpc, addresses_for_people, make_door, make_settings
 
 NEVER_FRAMED = "frame-ancestors 'none'"

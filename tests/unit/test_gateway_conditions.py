@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput
-from gateway.languages import CATALOGUES
-from gateway.pages.form_conditions import asked, required
-from gateway.pages.forms import FilledForm
-from gateway.pages.templates import kept
+from gateway.i18n import CATALOGUES
+from gateway.pages.forms.conditional_fields import asked, required
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.web.templates import kept
 from services.cases import forms
 from services.cases.catalogue.files import shipped
 from tests.support.gateway.channels import visiting

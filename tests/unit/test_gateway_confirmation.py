@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import NotFound
-from gateway.languages import CATALOGUES
-from gateway.pages.filing import confirmation
+from gateway.i18n import CATALOGUES
+from gateway.pages.filing import quick_filing
 from services.cases.catalogue.files import shipped
 from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft
@@ -54,7 +54,7 @@ def birth(account: dict[str, Any] = ACCOUNT, statuses: tuple[str, ...] = ("used"
 
 @pytest.fixture(autouse=True)
 def hurry(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(confirmation, "WAITS", (0, 0))
+    monkeypatch.setattr(quick_filing, "WAITS", (0, 0))
 
 
 def test_whose_identity_is_not_checked_is_led_to_the_check_and_back() -> None:

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from starlette.datastructures import FormData
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from services.cases.catalogue.files import shipped
 from tests.support.gateway.channels import visiting

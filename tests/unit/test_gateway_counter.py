@@ -18,7 +18,7 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from contracts.identity_documents import recognized
-from gateway.pages.counter.cards import number_in
+from gateway.pages.counter.card_reader import number_in
 from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft
 from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, documents_of, make_token

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from contracts.files import DEFAULT_TYPES, FAULTS
-from gateway.files.checking import Checker
-from gateway.files.receiving import part_name
 from gateway.files.store import FileStore
-from gateway.languages import CATALOGUES
+from gateway.files.upload_checks import Checker
+from gateway.files.upload_streaming import part_name
+from gateway.i18n import CATALOGUES
 from tests.support.gateway.pictures import ID, Nothing
 from tests.unit.files import packed_pdf, stream, written_pdf
 from tests.unit.gateway_fakes import FakeRpc

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
-from gateway.languages import CATALOGUES
-from gateway.places import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.i18n import CATALOGUES
 from services.cases.declarations.domain import WORDS
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.joint_cases import JOINT

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES
-from gateway.pages.templates import dial
+from gateway.i18n import CATALOGUES
+from gateway.web.templates import dial
 from services.cases.catalogue.files import shipped
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.counter import ANOTHER, serving

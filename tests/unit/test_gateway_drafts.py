@@ -14,7 +14,7 @@ from contracts.errors import (
     TooManyDrafts,
 )
 from contracts.files import MAX_BYTES
-from gateway.pages.filing.opened import MOST_PAPERS_AT_LAST
+from gateway.pages.filing.draft_context import MOST_PAPERS_AT_LAST
 from tests.unit.applicants import EN, KEY, KeptDraft, answer, submit
 from tests.unit.files import PDF
 from tests.unit.gateway_fakes import BASE, CASE, ITEM, NAME, Door, FakeRpc, bearer, documents_of, make_door, web_session

@@ -2,8 +2,8 @@
 
 import re
 
-from gateway.pages.templates import TEMPLATES
 from gateway.styles.drawings import ICONS, ILLUSTRATIONS, PICTURES
+from gateway.web.templates import TEMPLATES
 
 LOADER = TEMPLATES["en"].loader
 TEXTS = "".join(LOADER.get_source(TEMPLATES["en"], name)[0] for name in TEMPLATES["en"].list_templates())

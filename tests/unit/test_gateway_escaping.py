@@ -3,7 +3,7 @@
 import pytest
 from markupsafe import Markup, escape
 
-from gateway.pages.templates import TEMPLATES
+from gateway.web.templates import TEMPLATES
 
 PLACES = {
     "a page": "{{ value }}",

@@ -21,13 +21,13 @@ from jinja2.visitor import NodeTransformer
 from starlette.datastructures import FormData
 
 from contracts.actors import Actor
-from gateway.languages import CATALOGUES
-from gateway.pages import first_moment
-from gateway.pages.filling import NOT_TYPED, leftover
-from gateway.pages.form_tags import marked, with_lengths
-from gateway.pages.templates import TEMPLATES
-from gateway.pages.unsent import OPENER, SEEN_AT, typed_in, with_opener
-from gateway.sessions import Visitor
+from gateway.auth.sessions import Visitor
+from gateway.i18n import CATALOGUES
+from gateway.web import double_submit_guard
+from gateway.web.form_recovery import OPENER, SEEN_AT, typed_in, with_opener
+from gateway.web.form_refill import NOT_TYPED, leftover
+from gateway.web.form_rewriting import marked, with_lengths
+from gateway.web.templates import TEMPLATES
 
 SOURCE: Final = "data-source"
 """An attribute that says of each form in which template and line it is."""
@@ -233,7 +233,7 @@ def pages() -> dict[str, str]:
         html = re.sub(r'(?<![\w-])(form|id)="/?([^"]*)"', r'\1="\2"', html)
         html = re.sub(r'data-maxlength="[^"]*"', 'data-maxlength="1"', html)
         html = with_lengths(with_opener(marked(html), REQUEST, VISITOR), CATALOGUES["en"])
-        made[name] = first_moment.marked(html, "1.000", CATALOGUES["en"])
+        made[name] = double_submit_guard.marked(html, "1.000", CATALOGUES["en"])
     return made
 
 

@@ -8,8 +8,8 @@ import pytest
 from markupsafe import escape
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from gateway.languages import CATALOGUES
-from gateway.places import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.i18n import CATALOGUES
 from services.cases.evidence import domain
 from services.cases.evidence.unused_consents import REASONS
 from tests.support.gateway.channels import at, session_of, visiting

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.forms import FilledForm
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.forms.schema_form import FilledForm
 from services.cases import forms
 from services.cases.catalogue.files import shipped
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput
-from gateway.pages.fetching import MOST_LOOKS
+from gateway.pages.filing.registry_prefill import MOST_LOOKS
 from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import KEY, KeptDraft
 from tests.unit.gateway_fakes import ID_NUMBER, NAME

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import Fault
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.unit.gateway_fakes import NAME, FakeRpc, make_door
 from tests.workbooks import opened
 

@@ -3,8 +3,8 @@
 import pytest
 
 from contracts.files import MEDIA_TYPES
-from gateway.files.giving import headers_of
-from gateway.files.names import name_of, read_disposition
+from gateway.files.download import headers_of
+from gateway.files.upload_names import name_of, read_disposition
 from services.cases.attachments.domain import MAX_NAME, require_name
 
 NAME = "户口簿（张𬍛）.pdf"

@@ -20,16 +20,16 @@ from starlette.responses import StreamingResponse
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, ServiceUnavailable
 from contracts.files import DEFAULT_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
-from gateway.files import giving, zips
-from gateway.files.checking import Checker
-from gateway.files.inspection import MOST_PIXELS, ending_in, inspect
+from gateway.files import download, zip_validation
+from gateway.files.errors import FileMissing, FileRefused
+from gateway.files.images.thumbnails import thumbnail
 from gateway.files.multipart import FileForm
-from gateway.files.receiving import part_name, receive
-from gateway.files.refusal import FileMissing, FileRefused
-from gateway.files.scanner import Clamd, Nobody, ScannerAway
 from gateway.files.service import Files
 from gateway.files.store import FileStore, store_answers
-from gateway.files.thumbnails import thumbnail
+from gateway.files.type_detection import MOST_PIXELS, ending_in, inspect
+from gateway.files.upload_checks import Checker
+from gateway.files.upload_streaming import part_name, receive
+from gateway.files.virus_scanner import Clamd, Nobody, ScannerAway
 from gateway.problems import Problem, problem_of
 from onehall.local import virus_scanner
 from tests import videos
@@ -159,7 +159,7 @@ def test_a_document_passes_however_its_parts_unpack(length: int) -> None:
         ("zip-bomb", files.docx(word__a=bytes(20 * MEGABYTE)), "docx"),
         ("zip-bomb", files.lying_docx(), "docx"),
         ("zip-bomb", files.overlapping_docx(), "docx"),
-        ("zip-bomb", files.docx(**{f"word__{n}": b"" for n in range(zips.MOST_ENTRIES)}), "docx"),
+        ("zip-bomb", files.docx(**{f"word__{n}": b"" for n in range(zip_validation.MOST_ENTRIES)}), "docx"),
         ("encrypted", files.encrypted_docx(), "docx"),
         ("broken", files.docx(word__a=b"one", word__b=b"two").replace(b"word/b", b"word/a"), "docx"),
         ("nested", files.docx(word__embeddings__a=files.container(a=b"x")), "docx"),
@@ -247,7 +247,7 @@ def test_a_player_gets_the_bytes_that_it_asks_for(
 
     async def ask() -> tuple[int, str | None, bytes]:
         raw = [(name.encode(), value.encode()) for name, value in headers.items()]
-        answer = await giving.show(store, file, Request({"type": "http", "method": "GET", "headers": raw}), {})
+        answer = await download.show(store, file, Request({"type": "http", "method": "GET", "headers": raw}), {})
         body = [piece async for piece in answer.body_iterator] if isinstance(answer, StreamingResponse) else []
         return answer.status_code, answer.headers.get("content-range"), b"".join(body)  # type: ignore[arg-type]
 
@@ -256,9 +256,9 @@ def test_a_player_gets_the_bytes_that_it_asks_for(
 
 def test_all_entries_together_unpack_to_so_much(monkeypatch: pytest.MonkeyPatch) -> None:
     content = files.docx(**{f"word__{n}": bytes(1000) for n in range(10)})
-    monkeypatch.setattr(zips, "MOST_UNPACKED", 10_100)
+    monkeypatch.setattr(zip_validation, "MOST_UNPACKED", 10_100)
     assert inspect(io.BytesIO(content), "docx", ALL)
-    monkeypatch.setattr(zips, "MOST_UNPACKED", 9_999)
+    monkeypatch.setattr(zip_validation, "MOST_UNPACKED", 9_999)
     with pytest.raises(FileRefused, match="zip-bomb"):
         inspect(io.BytesIO(content), "docx", ALL)
 
@@ -268,7 +268,7 @@ def test_what_is_embedded_counts_like_the_rest(monkeypatch: pytest.MonkeyPatch) 
     assert inspect(io.BytesIO(content), "docx", ALL)
     for name, limit in (("MOST_UNPACKED", 10_000), ("MOST_ENTRIES", 41)):
         with monkeypatch.context() as changed:
-            changed.setattr(zips, name, limit)
+            changed.setattr(zip_validation, name, limit)
             with pytest.raises(FileRefused, match="zip-bomb"):
                 inspect(io.BytesIO(content), "docx", ALL)
 
@@ -276,7 +276,7 @@ def test_what_is_embedded_counts_like_the_rest(monkeypatch: pytest.MonkeyPatch) 
 def test_packed_drawings_count_unpacked(monkeypatch: pytest.MonkeyPatch) -> None:
     content = files.docx(**{f"word__media__{n}_dot_emz": gzip.compress(bytes(1_000)) for n in range(10)})
     assert inspect(io.BytesIO(content), "docx", ALL)
-    monkeypatch.setattr(zips, "MOST_UNPACKED", 9_999)
+    monkeypatch.setattr(zip_validation, "MOST_UNPACKED", 9_999)
     with pytest.raises(FileRefused, match="zip-bomb"):
         inspect(io.BytesIO(content), "docx", ALL)
 
@@ -434,10 +434,10 @@ def test_a_lost_file_is_not_said_to_come_later(store: FileStore) -> None:
     file = {"id": str(uuid.uuid4()), "parts": [(part_name(0), 3)]}
     # an empty store is one that is not mounted
     with pytest.raises(ServiceUnavailable):
-        asyncio.run(giving.stream(store, file, 0, 3, 200, {}))
+        asyncio.run(download.stream(store, file, 0, 3, 200, {}))
     put(store, b"another file")
     with pytest.raises(FileMissing) as lost:
-        asyncio.run(giving.stream(store, file, 0, 3, 200, {}))
+        asyncio.run(download.stream(store, file, 0, 3, 200, {}))
     assert problem_of(lost.value) == Problem(404, "file-missing")
     with pytest.raises(FileMissing), store_answers():
         store.require(ID, part_name(9))

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import DraftChanged, NotFound, TooManyDrafts
-from gateway.languages import CATALOGUES
-from gateway.pages.filing import opened
+from gateway.i18n import CATALOGUES
+from gateway.pages.filing import draft_context
 from services.cases.catalogue.files import shipped
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.sessions import acting, signed_in
@@ -31,7 +31,7 @@ def is_long(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let the gateway treat every form as a long one. A long form has a list of its steps, and a page for each group of
     questions."""
     for limit in ("MOST_ON_ONE_PAGE", "MOST_PAPERS_AT_LAST", "MOST_STEPS"):
-        monkeypatch.setattr(opened, limit, 0)
+        monkeypatch.setattr(draft_context, limit, 0)
 
 
 def states_in(page: str) -> list[str]:

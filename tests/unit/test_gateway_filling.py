@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from gateway.pages.filling import fill_in, leftover
+from gateway.web.form_refill import fill_in, leftover
 
 PAGE = """<form method="get" action="/cases"><input name="text" value="search"></form>
 <form method="post" action="/cases/OH-1/actions"><input type="hidden" name="_version" value="7">

@@ -5,8 +5,8 @@ from __future__ import annotations
 import httpx2
 import pytest
 
-from gateway.pages import first_moment
-from gateway.pages.unsent import SEEN_AT
+from gateway.web import double_submit_guard
+from gateway.web.form_recovery import SEEN_AT
 from tests.support.gateway.form_recovery import HTML as AT_ONCE
 from tests.support.gateway.form_recovery import Browser, Identity, filled_form
 from tests.unit.gateway_fakes import BASE, FILE
@@ -30,7 +30,7 @@ class Clock:
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     clock = Clock()
-    monkeypatch.setattr(first_moment, "clock", clock)
+    monkeypatch.setattr(double_submit_guard, "clock", clock)
     return clock
 
 
@@ -87,7 +87,7 @@ def test_who_looks_for_a_moment_is_not_held_up(officer: Browser, clock: Clock) -
     for number in range(1, 11):
         following = approve(officer, following)
         assert decisions(officer) == number
-        clock.now += first_moment.MOMENT
+        clock.now += double_submit_guard.MOMENT
 
 
 def test_a_page_that_was_opened_by_a_link_or_before_an_upgrade_takes_a_press_at_once(officer: Browser) -> None:

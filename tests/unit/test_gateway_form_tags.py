@@ -8,10 +8,10 @@ import re
 import pytest
 
 from contracts.errors import Fault, InvalidInput
-from gateway.languages import CATALOGUES
-from gateway.limits import MAX_MESSAGE
-from gateway.pages import postal_address
-from gateway.pages.form_tags import marked, with_languages, with_lengths
+from gateway.i18n import CATALOGUES
+from gateway.input_limits import MAX_MESSAGE
+from gateway.pages.account import postal_address
+from gateway.web.form_rewriting import marked, with_languages, with_lengths
 from services.identity.postal import domain
 from tests.support.gateway.sessions import signed_in
 from tests.support.repository import find_files

@@ -6,7 +6,7 @@ from __future__ import annotations
 import re
 
 from contracts.errors import Fault, InvalidInput
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.support.gateway.results import NUMBER, RESULT, SUM, VERIFIED
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff

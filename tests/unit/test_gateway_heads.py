@@ -8,7 +8,7 @@ import pytest
 
 from contracts.errors import NotFound
 from gateway.app import ADDRESSES
-from gateway.sessions import KIOSK, WEB
+from gateway.auth.sessions import KIOSK, WEB
 from tests.support.gateway.oauth import answer_token, sign_in
 from tests.unit.gateway_fakes import BASE, FakeRpc, bearer, make_door, web_session
 

@@ -13,9 +13,9 @@ from PIL import Image
 
 from chassis.util import libheif
 from contracts.files import JPEG, MAX_BYTES
-from gateway.files import apart
-from gateway.files.fitting import fitted
-from gateway.files.refusal import FileRefused
+from gateway.files import sandbox_runner
+from gateway.files.errors import FileRefused
+from gateway.files.images.conversion import fitted
 from tests.unit import heic_samples, picture_tasks
 
 RED, BLUE, WHITE = (200, 30, 30), (30, 60, 200), (255, 255, 255)
@@ -78,7 +78,7 @@ def test_only_a_version_with_all_fixes_is_used(tmp_path: Path, monkeypatch, vers
 @pytest.mark.slow
 def test_with_an_affected_version_the_sender_is_asked_for_a_jpeg_and_operators_are_warned(caplog) -> None:
     with pytest.raises(FileRefused, match="heic"):
-        asyncio.run(apart.call(picture_tasks.fit_with_outdated_libheif, lambda: io.BytesIO(heic_samples.HEIC)))
+        asyncio.run(sandbox_runner.call(picture_tasks.fit_with_outdated_libheif, lambda: io.BytesIO(heic_samples.HEIC)))
     assert libheif.ADVICE in caplog.text
 
 
@@ -102,6 +102,6 @@ def test_it_becomes_a_jpeg_that_shows_what_the_phone_has_shown(content, size, to
 
 
 def test_too_many_pixels_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("gateway.files.fitting.MOST_PIXELS", 64 * 48 - 1)
+    monkeypatch.setattr("gateway.files.images.conversion.MOST_PIXELS", 64 * 48 - 1)
     with pytest.raises(FileRefused, match="image-size"):
         fitted(io.BytesIO(heic_samples.HEIC), [JPEG], MAX_BYTES)

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.cases.catalogue.themes import LIFE_EVENTS
 from tests.support.gateway.sessions import EMPTY, signed_in
 from tests.unit.gateway_fakes import CASE, NAME, NO_CASES, FakeRpc, make_door

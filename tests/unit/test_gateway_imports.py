@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from gateway.services import cases, identity
+from gateway.rpc_methods import cases, identity
 
 _FORBIDDEN = {"services", "nameko", "eventlet", "sqlalchemy", "xlsxwriter"}
 

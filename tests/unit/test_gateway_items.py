@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.procedure import limit_in_words
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.home.procedure_diagram import limit_in_words
 from services.cases.catalogue.files import shipped
 from services.cases.catalogue.schema import _ITEM_SCHEMA
 from tests.unit.gateway_fakes import FakeRpc, make_door

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFiledHere
-from gateway.pages.case_lists import groups_of
+from gateway.pages.cases.case_lists import groups_of
 from tests.support.gateway.channels import visiting
 from tests.support.gateway.joint_cases import HELD, JOINT, PART
 from tests.support.gateway.sessions import signed_in

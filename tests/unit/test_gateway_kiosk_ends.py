@@ -9,11 +9,11 @@ import pytest
 
 from contracts.errors import NotFound, ServiceUnavailable, SessionEnded
 from gateway.app import create_app
-from gateway.pages.idle_time import SECONDS
+from gateway.auth.tokens import InsufficientScope, TokenRefused
 from gateway.problems import PROBLEM_OF_ERROR
 from gateway.rpc.calls import InternalError
-from gateway.security import MAX_BODY, MAX_HEADERS
-from gateway.tokens import InsufficientScope, TokenRefused
+from gateway.web.csrf import MAX_BODY, MAX_HEADERS
+from gateway.web.kiosk_idle_timeout import SECONDS
 from tests.support.gateway.channels import at, forgotten, session_of
 from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, addresses_for_people, make_door, make_settings
 

@@ -16,19 +16,20 @@ from chassis.webhooks.sender import ERRORS
 from contracts import access, topology
 from contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
 from contracts.errors import ERROR_OF_PATH
-from gateway import case_workbook
-from gateway.api.callers import SCOPES
-from gateway.api.evidence_schemas import CheckOutcome, EvidenceStatus
-from gateway.languages import CATALOGUES, DEFAULT, LANGUAGES, preferred
-from gateway.pages import about, opinion_workbooks
-from gateway.pages.bulletin_form import LINKS, SITES
-from gateway.pages.bulletins import KINDS
-from gateway.pages.evidence import CAME_TO_NOTHING
-from gateway.pages.evidence_requests import RESULTS
+from gateway.api.authentication import SCOPES
+from gateway.api.documents.evidence_schemas import CheckOutcome, EvidenceStatus
+from gateway.exports import cases_xlsx
+from gateway.i18n import CATALOGUES, DEFAULT, LANGUAGES, preferred
+from gateway.pages.account.mandates import TOLD
+from gateway.pages.account.notification_preferences import ZONES
+from gateway.pages.account.sessions import APP, OTHERS, SESSION
+from gateway.pages.bulletins.form import LINKS, SITES
+from gateway.pages.bulletins.public import KINDS
+from gateway.pages.documents.evidence import CAME_TO_NOTHING
+from gateway.pages.documents.evidence_requests import RESULTS
+from gateway.pages.feedback import xlsx_exports
+from gateway.pages.home import about
 from gateway.pages.kiosk.start import CHOICES
-from gateway.pages.mandates import TOLD
-from gateway.pages.preferences import ZONES
-from gateway.pages.sessions import APP, OTHERS, SESSION
 from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from services.cases.evidence.unused_consents import REASONS
 from services.cases.mending import domain as mending
@@ -252,8 +253,8 @@ def test_every_code_has_its_word() -> None:
         *(f"finding.{kind}{part}" for kind in FINDINGS for part in ("", "-why")),
         *(f"finding.{part}-{unit}" for part in ("unit", "see") for unit in ("cases", "people", "searches")),
         *(f"rating.held-{state}" for state in (bursts.WAITING, bursts.REFUSED)),
-        *(f"case-column.{column}" for column in case_workbook.COLUMNS),
-        *(f"opinion-column.{column}" for columns in opinion_workbooks.COLUMNS.values() for column in columns),
+        *(f"case-column.{column}" for column in cases_xlsx.COLUMNS),
+        *(f"opinion-column.{column}" for columns in xlsx_exports.COLUMNS.values() for column in columns),
     }
     assert wanted - CATALOGUES[DEFAULT].keys == set()
 

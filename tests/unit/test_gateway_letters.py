@@ -13,10 +13,10 @@ from pypdf.generic import ContentStream
 
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from gateway.certificates import pdf
-from gateway.languages import CATALOGUES
-from gateway.letters import addresses, wording
-from gateway.pages import letters as pages
-from gateway.pages import preferences
+from gateway.i18n import CATALOGUES
+from gateway.letters import postal_addresses, texts
+from gateway.pages.account import notification_preferences
+from gateway.pages.department import letters as pages
 from services.notify.choices import topics
 from services.notify.letters import domain
 from tests.support.gateway.channels import at, session_of
@@ -64,7 +64,7 @@ has 90 x 45 mm. The numbers are the left, top, right and bottom edges of this pa
 
 
 def made(*letters: dict[str, Any]) -> bytes:
-    return pdf.make(wording.said(letters, CATALOGUES["en"], date(2026, 12, 20)), pages.TEMPLATE)
+    return pdf.make(texts.said(letters, CATALOGUES["en"], date(2026, 12, 20)), pages.TEMPLATE)
 
 
 def texts_of(document: bytes) -> list[str]:
@@ -101,7 +101,7 @@ def placed(document: bytes, wanted: str) -> tuple[float, float]:
     ],
 )
 def test_an_address_reads_as_the_post_there_wants_it(address, lines):
-    assert addresses.lines_of(address) == lines
+    assert postal_addresses.lines_of(address) == lines
 
 
 def test_a_long_word_in_an_address_stays_within_the_window():
@@ -127,7 +127,7 @@ def test_the_address_is_in_the_window_of_the_envelope_and_nothing_else(length):
     long = {"street": "\n".join(["Road and house " * 2] * 3)} if length > 1 else {}
     document = made(LETTER | {"address": GERMAN | long})
     left, top, right, bottom = WINDOW
-    for line in addresses.lines_of(GERMAN | long):
+    for line in postal_addresses.lines_of(GERMAN | long):
         x, y = placed(document, line.split()[0])
         assert left < x < right, line
         assert top < y < bottom, line
@@ -213,7 +213,7 @@ def test_letters_are_not_for_others():
 
 def test_the_pages_know_what_notify_knows():
     assert pages.CAME_BACK == domain.CAME_BACK
-    assert preferences.BY_LETTER == topics.BY_LETTER
+    assert notification_preferences.BY_LETTER == topics.BY_LETTER
 
 
 def test_people_choose_letters_only_for_what_letters_can_tell():

@@ -20,8 +20,8 @@ from contracts.errors import (
     NotPermitted,
     TextChanged,
 )
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.meanwhile import READ, compare, marks_of
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.web.edit_conflicts import READ, compare, marks_of
 from tests.support.gateway.department_messages import FOUND, OF_PARKS, SEEN_BY_OFFICER
 from tests.support.gateway.ratings import FOUND as RECTIFICATION
 from tests.support.gateway.sessions import signed_in

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.unit.gateway_fakes import BASE, CASE, FakeRpc, make_door, web_session
 
 HTML = {"Accept": "text/html"}

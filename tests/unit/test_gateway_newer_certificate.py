@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from contracts.errors import Fault, InvalidInput
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.next_step import Shown, next_step
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.cases.next_step import Shown, next_step
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
 from tests.unit.gateway_fakes import CASE, FILE, ITEM
 

@@ -13,10 +13,10 @@ import pytest
 from aiormq.exceptions import ChannelAccessRefused
 
 from contracts.errors import NotFound, NotPermitted, SessionEnded
-from gateway.news import hearing, streams
-from gateway.news.listeners import MOST_OF_A_SESSION, Listener, Listeners, TooManyListeners
-from gateway.news.streams import BEAT, OVER, news_for
-from gateway.pages import news
+from gateway.live_updates import broker_listener, streams
+from gateway.live_updates.listeners import MOST_OF_A_SESSION, Listener, Listeners, TooManyListeners
+from gateway.live_updates.streams import BEAT, OVER, news_for
+from gateway.pages.cases import live_updates
 from gateway.rpc.calls import ConnectionLost
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.sessions import EMPTY, signed_in
@@ -60,8 +60,8 @@ def test_a_thousand_pages_hear_of_their_own_case_only() -> None:
         await asyncio.sleep(0)
         for number in range(changed):
             # the page already shows its first entry
-            hearing.tell(listeners, event(f"{number}", 1))
-            hearing.tell(listeners, event(f"{number}", 2))
+            broker_listener.tell(listeners, event(f"{number}", 1))
+            broker_listener.tell(listeners, event(f"{number}", 2))
         async with asyncio.timeout(SECONDS):
             told = await asyncio.gather(*waiting[:changed])
         assert set(told) == {b"id: 2\ndata: changed\n\n"}
@@ -80,9 +80,11 @@ def test_who_acts_for_the_applicant_does_not_hear_that_they_have_rated() -> None
     own = listeners.add("1", "session", 1)
     agents = listeners.add("1", "another session", 1, is_for_another=True)
     for sequence, type_ in enumerate(("case.rated", "case.rectification-opened"), 2):
-        hearing.tell(listeners, json.dumps(EVENT | {"subject": "1", "sequence": sequence, "type": type_}).encode())
+        broker_listener.tell(
+            listeners, json.dumps(EVENT | {"subject": "1", "sequence": sequence, "type": type_}).encode()
+        )
     assert (own.newest, agents.newest) == (3, 0)
-    hearing.tell(listeners, event("1", 4))
+    broker_listener.tell(listeners, event("1", 4))
     assert (own.newest, agents.newest) == (4, 4)
 
 
@@ -134,7 +136,7 @@ class Refusing:
 def test_nobody_is_bothered_by_a_broker_that_does_not_tell(error: Exception) -> None:
     async def play() -> None:
         listeners, broker = Listeners(), Refusing(error)
-        task = asyncio.create_task(hearing.keep_hearing(broker, listeners))
+        task = asyncio.create_task(broker_listener.keep_hearing(broker, listeners))
         await asyncio.sleep(0)
         assert not broker.asked.is_set(), "the gateway does not subscribe while no page is open"
         listeners.add("1", "session", 1)
@@ -149,7 +151,7 @@ def test_nobody_is_bothered_by_a_broker_that_does_not_tell(error: Exception) -> 
 
 @pytest.fixture(autouse=True)
 def _looks_often(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(news, "news_for", partial(news_for, seconds=0.01))
+    monkeypatch.setattr(live_updates, "news_for", partial(news_for, seconds=0.01))
     assert streams.CHECK_SECONDS > 1
 
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES
-from gateway.pages.next_step import NextStep, Shown, next_step
+from gateway.i18n import CATALOGUES
+from gateway.pages.cases.next_step import NextStep, Shown, next_step
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM, NAME
 
 CERTIFICATE = {"code": "permit", "name": NAME, "form": "certificate", "electronic": True}

@@ -8,10 +8,10 @@ from urllib.parse import parse_qs, quote
 import pytest
 
 from contracts.errors import SessionEnded, SignInRefused, TooManyAttempts
-from gateway.languages import LANGUAGES
-from gateway.pages.entrances import challenge_of
-from gateway.pages.targets import local_path
-from gateway.pages.templates import kept
+from gateway.i18n import LANGUAGES
+from gateway.pages.auth.oauth_client_flow import challenge_of
+from gateway.web.redirects import local_path
+from gateway.web.templates import kept
 from services.identity.oauth.claims import CLAIMS
 from tests.support.gateway.oauth import answer_token, sign_in
 from tests.unit.gateway_fakes import BASE, FakeRpc, make_door, web_session

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import NotPermitted, ServiceUnavailable
-from gateway.pages import opinion_workbooks
+from gateway.pages.feedback import xlsx_exports
 from tests import workbooks
 from tests.support.gateway.department_messages import MESSAGE
 from tests.support.gateway.sessions import signed_in
@@ -84,7 +84,7 @@ def test_the_texts_of_a_group_stay_texts_and_only_those_with_a_name_have_a_day()
 def test_a_list_that_is_too_long_ends_and_says_so() -> None:
     rpc, door = opened("rating.list_anonymous_ratings", {"items": [ANONYMOUS], "next": "c"})
     _, *rows, last = rows_of(door.get("/department/ratings.xlsx").content)
-    assert len(rows) == opinion_workbooks.MOST_CALLS
+    assert len(rows) == xlsx_exports.MOST_CALLS
     assert "未能全部列出" in last[0]
     assert rpc.of("rating.list_anonymous_ratings")[:2] == [(None, 100), ("c", 100)]
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.unit.gateway_fakes import CASE, FILE, Door, FakeRpc, make_door, web_session
 
 say = CATALOGUES["en"]

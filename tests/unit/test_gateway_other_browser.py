@@ -9,8 +9,8 @@ import pytest
 
 from chassis.util import clock
 from contracts.errors import ActionNotAllowed, SessionEnded
-from gateway.files.receiving import part_name
-from gateway.pages.other_browser import MINUTES
+from gateway.files.upload_streaming import part_name
+from gateway.web.download_fallback import MINUTES
 from tests.support.gateway.results import PRINTED, RESULT
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
 

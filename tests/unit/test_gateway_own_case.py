@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES
-from gateway.pages.good_news import good_news
+from gateway.i18n import CATALOGUES
+from gateway.pages.cases.approval_banner import good_news
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM, FakeRpc, make_door, make_token, web_session
 
 SAY = CATALOGUES["en"]

@@ -12,11 +12,11 @@ import pytest
 from PIL import Image, ImageChops
 
 from contracts.errors import NotFound
-from gateway.files.drawing import MOST_PIXELS, TALLEST
-from gateway.files.page_images import WIDEST, page_image, pictured
-from gateway.files.receiving import part_name
-from gateway.files.refusal import FileRefused
+from gateway.files.errors import FileRefused
+from gateway.files.images.pdf_page_images import WIDEST, page_image, pictured
+from gateway.files.pdf.rendering import MOST_PIXELS, TALLEST
 from gateway.files.store import FileStore
+from gateway.files.upload_streaming import part_name
 from tests.support.gateway.pdf_samples import BLUE, GREEN, ID, RED, pdf
 from tests.unit import files
 from tests.unit.files import stream, written_pdf

@@ -20,11 +20,11 @@ from contracts.errors import (
     SessionEnded,
     SignInRefused,
 )
-from gateway.languages import CATALOGUES
-from gateway.limits import MAX_COMMENT, MAX_NOTE
-from gateway.pages import unread
-from gateway.pages.form_fields import value_of
+from gateway.i18n import CATALOGUES
+from gateway.input_limits import MAX_COMMENT, MAX_NOTE
+from gateway.pages.forms.fields import value_of
 from gateway.rpc.calls import Call
+from gateway.web import unread_badge
 from services.cases import forms
 from services.rating import domain
 from tests.support.gateway.sessions import EMPTY, MANDATE, acting, acting_for, signed_in
@@ -464,7 +464,7 @@ def test_what_is_unread_is_counted_once_and_remembered_for_other_pages(monkeypat
     rpc.answers["notify.open_inbox"] = EMPTY | {"unread": 1}
     door.get("/inbox")
     assert door.cookies["onehall_unread"].split("-")[-2] == "1", "one is on the next page of the inbox"
-    monkeypatch.setattr("gateway.pages.unread.FRESH_SECONDS", 0)
+    monkeypatch.setattr("gateway.web.unread_badge.FRESH_SECONDS", 0)
     door.get("/")
     assert len(rpc.of("notify.get_unread")) == 2, "the number is asked for again after a while"
     rpc.answers["notify.get_unread"] = ServiceUnavailable("notify")
@@ -488,7 +488,7 @@ def test_the_first_page_does_not_wait_for_what_is_unread(monkeypatch: pytest.Mon
         return await send(call)
 
     monkeypatch.setattr(rpc, "send", hang)
-    monkeypatch.setattr(unread, "LONGEST", 0.01)
+    monkeypatch.setattr(unread_badge, "LONGEST", 0.01)
     assert door.get("/").status_code == 200
     assert rpc.of("notify.get_unread") == []
 

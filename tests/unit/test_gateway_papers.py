@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from contracts.errors import NotFound
-from gateway.files import apart
-from gateway.files.made import SECONDS, MadePictures
-from gateway.files.receiving import part_name
+from gateway.files import sandbox_runner
+from gateway.files.images.preview_cache import SECONDS, MadePictures
+from gateway.files.upload_streaming import part_name
 from tests.support.gateway.pdf_samples import GREEN, ID, RED, pdf
 from tests.unit import files
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
@@ -51,13 +51,13 @@ def test_no_browser_keeps_a_document_and_each_look_is_logged(address: str, conte
 def test_a_page_with_many_documents_is_drawn_once(monkeypatch: pytest.MonkeyPatch) -> None:
     _, door = holding(pdf(RED, GREEN), "application/pdf")
     drawn: list[tuple[Any, ...]] = []
-    call = apart.call
+    call = sandbox_runner.call
 
     async def count(*asked: Any) -> bytes | None:
         drawn.append(asked[2:])
         return await call(*asked)
 
-    monkeypatch.setattr(apart, "call", count)
+    monkeypatch.setattr(sandbox_runner, "call", count)
     addresses = (f"{PAGES}/1", f"{PAGES}/2", f"/documents/{ID}/small")
     first, again = ([door.get(address).content for address in addresses] for _ in range(2))
     assert first == again

@@ -9,7 +9,7 @@ from PIL import Image
 
 from contracts.errors import NotFound, TooManyAttempts
 from contracts.files import MAX_BYTES
-from gateway.files.checking import Checker
+from gateway.files.upload_checks import Checker
 from tests.support.gateway.department_messages import FOUND, THREAD
 from tests.support.gateway.pictures import taken
 from tests.support.gateway.ratings import FORM, GIVEN

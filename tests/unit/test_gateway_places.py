@@ -10,8 +10,8 @@ from urllib.parse import urlencode
 import pytest
 
 from contracts.errors import InvalidInput, NotFound, SessionEnded, TooManyAttempts
-from gateway.languages import CATALOGUES
-from gateway.pages.idle_time import ANSWER_SECONDS, FORM_SECONDS, SECONDS
+from gateway.i18n import CATALOGUES
+from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS, SECONDS
 from tests.support.gateway.channels import PAGE, at, forgotten, session_of, visiting
 from tests.unit.applicants import KEY, KeptDraft, answer, submit
 from tests.unit.gateway_fakes import BASE, CASE, FILE, ITEM, Door, FakeRpc, answer_jwks, make_door

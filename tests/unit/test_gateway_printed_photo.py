@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.support.gateway.counter import FORM, filing, serving
 from tests.support.gateway.staff_case import PAGE, SENT_TO, staff
 from tests.unit.applicants import EN, KeptDraft

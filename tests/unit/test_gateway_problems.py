@@ -162,7 +162,9 @@ def test_what_an_address_names_stands_in_no_log(caplog: pytest.LogCaptureFixture
     with caplog.at_level("INFO"):
         for address in ("/api/v1/cases/11010519491231002X", "/api/v1/case/11010519491231002X", "/api/openapi.json"):
             door.get(address, headers=bearer())
-    said = [record.getMessage().split()[1] for record in caplog.records if record.name == "gateway.requests"]
+    said = [
+        record.getMessage().split()[1] for record in caplog.records if record.name == "gateway.web.request_middleware"
+    ]
     assert said == ["/api/v1/cases/{number:code}", "-", "/api/openapi.json"]
 
 

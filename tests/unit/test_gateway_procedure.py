@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.procedure import WIDTH, Box, draw, limit_in_words, wrap
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.home.procedure_diagram import WIDTH, Box, draw, limit_in_words, wrap
 from services.cases.catalogue.files import shipped
 from tests.unit.gateway_fakes import FakeRpc, make_door
 

@@ -8,7 +8,7 @@ import pytest
 
 from contracts.errors import NotFound, TooManyAttempts
 from gateway import metrics
-from gateway.pages.templates import kept
+from gateway.web.templates import kept
 from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import CASE, FILE, NAME, FakeRpc, make_door
 

@@ -8,7 +8,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from gateway.sessions import PUSH, SESSION
+from gateway.auth.sessions import PUSH, SESSION
 from tests.push_service import new_browser
 from tests.unit.gateway_fakes import Door, FakeRpc, bearer, make_door, web_session
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import NotFound
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.support.gateway.results import RESULT
 from tests.support.gateway.sessions import MANDATE
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session

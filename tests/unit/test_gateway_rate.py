@@ -5,8 +5,8 @@ import re
 import pytest
 
 from contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
-from gateway.pages.rate import address_of
-from gateway.pages.templates import kept
+from gateway.pages.ratings.rate_by_code import address_of
+from gateway.web.templates import kept
 from tests.support.gateway.ratings import CODE, DOOR, FORM, GIVEN
 from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_door

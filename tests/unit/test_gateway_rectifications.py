@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
-from gateway.limits import MAX_TEXT
+from gateway.input_limits import MAX_TEXT
 from services.rating.matters import domain
 from tests.support.gateway.ratings import FOUND, ROW
 from tests.support.gateway.sessions import signed_in

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.refusals import REASONED
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.cases.refusals import REASONED
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, NAME, Door, FakeRpc, make_door, web_session
 
 PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"

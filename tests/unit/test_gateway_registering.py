@@ -9,8 +9,8 @@ from urllib.parse import quote
 import pytest
 
 from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, SignInRefused, TooManyAttempts
-from gateway.own_data import MOST_PAGES
-from gateway.sessions import CLERK
+from gateway.auth.sessions import CLERK
+from gateway.usecases.personal_data_export import MOST_PAGES
 from tests.support.gateway.registration import ASSURANCE, FORM, PASSWORD, SESSION, own, registering
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
 

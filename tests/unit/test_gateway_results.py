@@ -13,9 +13,9 @@ import pytest
 from pypdf import PdfReader
 
 from contracts.errors import ActionNotAllowed, NotFound, TooManyAttempts
-from gateway.certificates import pdf, wording
-from gateway.files.receiving import part_name
-from gateway.languages import CATALOGUES
+from gateway.certificates import pdf, texts
+from gateway.files.upload_streaming import part_name
+from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import InternalError
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.results import CODE, PRINTED, REFUSED, RESULT, VERIFIED, made, name_of
@@ -43,7 +43,7 @@ def test_what_somebody_wrote_is_text_and_no_markup():
 
 
 def test_a_character_that_no_font_has_is_written_as_its_number():
-    said = wording.said(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
+    said = texts.said(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
     rare = said | {"rows": [["姓名", "\U00031350\U000323af"]]}
     assert pdf.make(rare) == pdf.make(said | {"rows": [["姓名", "[U+31350][U+323AF]"]]})
 

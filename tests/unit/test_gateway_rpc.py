@@ -17,10 +17,10 @@ from contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnava
 from gateway.rpc import Call, ConnectionLost, InternalError, Rpc
 from gateway.rpc import broker as broker_module
 from gateway.rpc.broker import Broker
+from gateway.rpc.broker_probe import Trials
 from gateway.rpc.calls import result_of
-from gateway.rpc.direct import Direct
-from gateway.rpc.trials import Trials
-from gateway.services import cases
+from gateway.rpc.http_fallback import Direct
+from gateway.rpc_methods import cases
 from tests.streams import serving
 
 ACTOR = Actor("sub-1", "app", "app", ("officer",), "civil-affairs", ("cases",))

@@ -28,10 +28,10 @@ from starlette.requests import ClientDisconnect
 from contracts.errors import ServiceUnavailable
 from contracts.files import MAX_BYTES
 from gateway.files import s3
-from gateway.files.inspection import inspect
-from gateway.files.receiving import part_name, receive
-from gateway.files.refusal import FileMissing, FileRefused
+from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.store import BLOCK, FileStore, store_answers
+from gateway.files.type_detection import inspect
+from gateway.files.upload_streaming import part_name, receive
 from gateway.settings import GatewaySettings
 from tests.debian_servers import free_port
 from tests.processes import wait_until

@@ -15,8 +15,8 @@ from typing import Any
 
 import pytest
 
-from gateway.files import apart
-from gateway.files.refusal import FileRefused
+from gateway.files import sandbox_runner
+from gateway.files.errors import FileRefused
 from tests.unit import files, picture_tasks
 
 pytestmark = pytest.mark.slow
@@ -25,8 +25,8 @@ READING = ("read", "list", "read the checkout", "read the parent's environment")
 SECRET = "secret of the gateway"
 
 
-def call(task: apart.Task, *arguments: Any) -> Any:
-    return json.loads(asyncio.run(apart.call(task, io.BytesIO, *arguments)) or b"null")
+def call(task: sandbox_runner.Task, *arguments: Any) -> Any:
+    return json.loads(asyncio.run(sandbox_runner.call(task, io.BytesIO, *arguments)) or b"null")
 
 
 def allowed(tmp_path: Path) -> set[str]:
@@ -46,7 +46,7 @@ def allowed(tmp_path: Path) -> set[str]:
 
 def start_after(monkeypatch: pytest.MonkeyPatch, code: str) -> None:
     """Let the process run this code first."""
-    start = f"{code}\nimport runpy; runpy.run_module({apart.__name__!r}, run_name='__main__')"
+    start = f"{code}\nimport runpy; runpy.run_module({sandbox_runner.__name__!r}, run_name='__main__')"
     popen = subprocess.Popen
     monkeypatch.setattr(subprocess, "Popen", lambda args, **rest: popen([args[0], "-c", start, *args[3:]], **rest))
 
@@ -67,7 +67,7 @@ def test_it_reaches_no_network_no_file_and_no_other_process(tmp_path: Path) -> N
 def test_without_landlock_it_can_only_read_more_and_operators_are_warned_once(tmp_path, monkeypatch, caplog) -> None:
     # no kernel has a system call with this number, so it fails like Landlock's on an old one
     start_after(monkeypatch, "import landlock.plumbing; landlock.plumbing.SYSCALL_CREATE_RULESET = 9_999")
-    apart._warn_once.cache_clear()
+    sandbox_runner._warn_once.cache_clear()
     assert allowed(tmp_path) == {"thread", *READING}
     call(picture_tasks.show_inheritance)
     assert ["without Landlock" in message for message in caplog.messages] == [True]
@@ -95,9 +95,11 @@ def test_it_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatch: py
     ],
     ids=["memory", "output", "time"],
 )
-def test_it_is_ended_at_its_limits(monkeypatch: pytest.MonkeyPatch, task: apart.Task, limits: dict[str, int]) -> None:
+def test_it_is_ended_at_its_limits(
+    monkeypatch: pytest.MonkeyPatch, task: sandbox_runner.Task, limits: dict[str, int]
+) -> None:
     for name, value in limits.items():
-        monkeypatch.setattr(apart, name, value)
+        monkeypatch.setattr(sandbox_runner, name, value)
     with pytest.raises(FileRefused, match="image-size"):
         call(task)
 
@@ -111,6 +113,6 @@ def test_a_crash_is_logged_without_anything_from_the_file(caplog, capfd) -> None
 
 def test_a_gateway_of_the_previous_release_understands_its_output() -> None:
     """After an update in place, that gateway starts the new code until it is restarted."""
-    command = [sys.executable, "-m", apart.__name__, "gateway.files.thumbnails", "reduced", "[8]"]
+    command = [sys.executable, "-m", sandbox_runner.__name__, "gateway.files.images.thumbnails", "reduced", "[8]"]
     output = subprocess.run(command, input=files.picture("PNG"), capture_output=True, check=True).stdout
     assert output.startswith(b"made\n\xff\xd8\xff")

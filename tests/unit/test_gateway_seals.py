@@ -14,9 +14,9 @@ import typst
 
 from contracts.actors import Actor
 from contracts.errors import UNSEALED, ActionNotAllowed, NotFound
-from gateway.certificates import giving, pdf
-from gateway.files.receiving import part_with
-from gateway.languages import CATALOGUES
+from gateway.certificates import download, pdf
+from gateway.files.upload_streaming import part_with
+from gateway.i18n import CATALOGUES
 from gateway.official_seals import documents
 from gateway.official_seals.service import Place
 from tests.support.gateway.kiosk import PAGE as KIOSK_HEADERS
@@ -186,9 +186,9 @@ def unsealed(monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
     async def sheets(document: bytes) -> list[bytes]:
         return [document]
 
-    monkeypatch.setattr(giving, "SEAL_POLL_SECONDS", 2**-10)
-    monkeypatch.setattr(giving, "SEAL_WAIT_SECONDS", 3 * 2**-10)
-    monkeypatch.setattr(giving.page_images, "sheets", sheets)
+    monkeypatch.setattr(download, "SEAL_POLL_SECONDS", 2**-10)
+    monkeypatch.setattr(download, "SEAL_WAIT_SECONDS", 3 * 2**-10)
+    monkeypatch.setattr(download.page_images, "sheets", sheets)
     return {
         "cases.download_result": PRINTED | {"has_seal": True, "sealed": None},
         "cases.download_sealed_result": NOT_YET,
@@ -238,5 +238,5 @@ def test_a_download_at_a_counter_waits_for_the_seal(unsealed: dict[str, Any], ch
     door = make_door(rpc)
     rpc.answers["cases.download_sealed_result"] = {"sealed": stored(door)}
     store, actor = door.app.state.files.store, Actor("carol", channel, channel)
-    answer = asyncio.run(giving.give_out(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
+    answer = asyncio.run(download.give_out(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
     assert (answer.body == SEALED) is waits

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, NotPermitted
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.unit.gateway_fakes import CASE, FILE, Door, FakeRpc, bearer, listed, make_door, web_session
 
 ENGLISH = {"Accept-Language": "en"}

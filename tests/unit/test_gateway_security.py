@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 
 from gateway.app import ADDRESSES, create_app
-from gateway.content_policy import content_security_policy, policy_for_redirect
-from gateway.requests import correlation_id_of
-from gateway.security import MAX_BODY, MAX_HEADERS, UPLOADS
+from gateway.http.content_security_policy import content_security_policy, policy_for_redirect
+from gateway.web.csrf import MAX_BODY, MAX_HEADERS, UPLOADS
+from gateway.web.request_middleware import correlation_id_of
 from tests.unit.gateway_fakes import BASE, CASE, FakeRpc, bearer, make_door, make_settings
 
 REQUEST_ID = "0b0e3f0e-5a3c-4c39-9f1a-8d6c1d2d3e4f"

@@ -12,8 +12,8 @@ import uvloop
 from uvicorn.config import Config
 from uvicorn.server import ServerState
 
-from gateway.security import MAX_HEADERS
-from gateway.server import ENDLESS, MAX_BESIDE_BODY, BoundedProtocol
+from gateway.http.server import ENDLESS, MAX_BESIDE_BODY, BoundedProtocol
+from gateway.web.csrf import MAX_HEADERS
 from tests.streams import close
 
 BEGUN = b"POST / HTTP/1.1\r\nHost: hall.example\r\n"

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import SessionEnded
-from gateway.browsers import name_of
+from gateway.http.user_agent import name_of
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
 
 THIS = {

@@ -6,8 +6,8 @@ from __future__ import annotations
 import pytest
 
 from contracts.errors import InvalidInput, NotFound, NotPermitted, SignInTooOld, TooManyAttempts, UsernameTaken
-from gateway.languages import CATALOGUES
-from gateway.pages.access_log import change_in_words
+from gateway.i18n import CATALOGUES
+from gateway.pages.account.access_log import change_in_words
 from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POSTED, at
 from tests.unit.gateway_fakes import BASE, FakeRpc, make_door
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
-from gateway.languages import CATALOGUES
-from gateway.pages import changed_files
+from gateway.i18n import CATALOGUES
+from gateway.pages.cases import move_or_delete_file
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
 from tests.unit.gateway_fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
 
@@ -136,7 +136,7 @@ def moving(*moved: str) -> Callable[..., Awaitable[None]]:
 @pytest.mark.parametrize("typed", [{"reason.card": "unreadable"}, {"text": "Ask Li."}, {"note": "Good day."}])
 def test_moving_a_file_loses_nothing_that_was_typed(typed: dict[str, str], monkeypatch: pytest.MonkeyPatch) -> None:
     """The document that has got the file is not asked for any more."""
-    monkeypatch.setattr(changed_files, "move", moving("f-1", "lease"))
+    monkeypatch.setattr(move_or_delete_file, "move", moving("f-1", "lease"))
     codes = ("lease", "card")
     described = [{"code": code, "name": NAME, "required": True, "source": "applicant"} for code in codes]
     asked = documents_of(paper("lease", "f-1"), paper("card", "f-2"))

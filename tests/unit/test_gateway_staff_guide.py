@@ -7,8 +7,8 @@ from html import unescape
 
 import pytest
 
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.staff_guide import GROUPS, MOST_STEPS
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.department.staff_guide import GROUPS, MOST_STEPS
 from tests.unit.gateway_fakes import Door, FakeRpc, make_door, web_session
 
 SITUATIONS = {each.name: each for group in GROUPS for each in group.situations}

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from gateway.languages import CATALOGUES, LANGUAGES
-from gateway.pages.standing import for_callers, in_words
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.cases.status_text import for_callers, in_words
 from services.cases.work import states
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM
 

@@ -11,7 +11,7 @@ from urllib.parse import parse_qs, quote, urlsplit
 import pytest
 
 from contracts.errors import SessionEnded
-from gateway.pages.entrances import challenge_of
+from gateway.pages.auth.oauth_client_flow import challenge_of
 from tests.unit.gateway_fakes import BASE, Door, FakeRpc, answer_jwks, make_door
 
 PAGES = [

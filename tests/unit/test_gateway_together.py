@@ -10,8 +10,8 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import ServiceUnavailable
-from gateway.rpc import together
-from gateway.rpc.together import Together
+from gateway.rpc import batching
+from gateway.rpc.batching import Together
 
 CALLERS = [Actor(f"sub-{number}", "web") for number in range(5)]
 
@@ -77,7 +77,7 @@ def test_one_who_has_no_answer_keeps_nobody_from_theirs() -> None:
 
 
 def test_a_question_that_hangs_holds_up_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(together, "LONGEST_WAIT", 0.01)
+    monkeypatch.setattr(batching, "LONGEST_WAIT", 0.01)
 
     async def story() -> None:
         service = Service(hangs="sub-0")

@@ -15,7 +15,7 @@ from joserfc.jwk import OctKey
 
 from contracts.actors import MANDATE, Actor, Mandate
 from contracts.errors import ServiceUnavailable, SessionEnded
-from gateway.tokens import Keys, TokenRefused, Tokens
+from gateway.auth.tokens import Keys, TokenRefused, Tokens
 from tests.unit.gateway_fakes import BASE, CASE, KEY, OTHER_KEY, FakeRpc, bearer, make_door, make_token
 
 

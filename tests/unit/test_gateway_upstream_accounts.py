@@ -9,7 +9,7 @@ from urllib.parse import quote, unquote
 
 import pytest
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, LABEL, REQUEST, SESSION, STATE, opened
 from tests.support.gateway.registration import ASSURANCE, own
 from tests.unit.gateway_fakes import Door, FakeRpc, web_session

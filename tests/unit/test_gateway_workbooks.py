@@ -14,8 +14,8 @@ from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
 from contracts.errors import ServiceUnavailable
-from gateway.files import scratch
-from gateway.files.workbooks import Cell, Row, Share, Sheet, long_workbook, workbook
+from gateway.files import temp_dirs
+from gateway.files.xlsx.workbooks import Cell, Row, Share, Sheet, long_workbook, workbook
 from tests.workbooks import by_libreoffice, opened
 
 TEXTS = [
@@ -157,8 +157,8 @@ def test_a_cancelled_export_leaves_no_file(tmp_path: Path, monkeypatch: pytest.M
 
 def test_a_gateway_removes_what_a_killed_one_has_left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
-    with scratch.folder() as in_use:
+    with temp_dirs.folder() as in_use:
         Path(in_use, "rows").write_text("张三")
         shutil.copytree(in_use, f"{in_use}-abandoned")
-        scratch.remove_abandoned()
+        temp_dirs.remove_abandoned()
         assert list(tmp_path.glob("*/*")) == [Path(in_use, "rows")]

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from gateway import callbacks as gateway_callbacks
-from gateway.api.delivery_schemas import SentMessage
-from gateway.languages import CATALOGUES, DEFAULT
-from gateway.pages import message_texts
+from gateway.api.cases.delivery_status_schemas import SentMessage
+from gateway.i18n import CATALOGUES, DEFAULT
+from gateway.inbound import sms_callbacks as gateway_callbacks
+from gateway.pages.admin import notification_templates
 from services.notify import callbacks
 from services.notify.directory import Contact
 from services.notify.domain import CHANNELS, Channel
@@ -44,7 +44,7 @@ def test_the_address_of_a_channel_is_among_the_contacts(channel: Channel) -> Non
 
 
 def test_operators_find_every_channel_that_has_texts_of_its_own() -> None:
-    assert message_texts.CHANNELS == PLACES
+    assert notification_templates.CHANNELS == PLACES
 
 
 def test_receipts_that_the_gateway_takes_are_expected_and_have_a_secret() -> None:

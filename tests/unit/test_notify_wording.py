@@ -10,7 +10,7 @@ import pytest
 
 from contracts import security
 from contracts.events import EVENTS
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from services.notify.account_wording import render_code, render_security, render_security_mail
 from services.notify.bulletins.wording import texts_of_change
 from services.notify.choices import topics

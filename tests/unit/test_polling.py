@@ -9,7 +9,7 @@ import pytest
 from chassis.relay import consumer_progress, maintenance
 from chassis.runtime.service import Service
 from chassis.util import poll_intervals
-from gateway import sessions
+from gateway.auth import sessions
 from services.cases.service import CasesService
 from services.identity.notices import office_times
 from services.identity.upstreams import buttons

@@ -4,7 +4,7 @@ import zoneinfo
 
 import pytest
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.support.checks.markdown import FENCED, LINK, files
 from tests.support.repository import ROOT
 

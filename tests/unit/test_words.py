@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from gateway.languages import CATALOGUES, LANGUAGES
+from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.support.repository import ROOT, find_files
 
 WORDS = Path("docs/words.md")

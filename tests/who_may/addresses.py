@@ -12,7 +12,7 @@ from fastapi.dependencies.models import Dependant
 from fastapi.routing import APIRoute
 from pydantic import TypeAdapter
 
-from gateway.places import APP_PLACE, KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import APP_PLACE, KIOSK_PLACE, VISIT_PLACE
 
 Addresses = Mapping[str, set[str]]
 """Maps each address of the gateway to its methods."""

@@ -18,7 +18,7 @@ import httpx2
 
 from cli.demo import ITEM, PASSWORD, SECRET
 from cli.oidc import ACCESS_TOKEN, TOKEN_EXCHANGE, Client, exchange, sign_in
-from gateway.places import VISIT_PLACE
+from gateway.auth.channels import VISIT_PLACE
 from services.identity.demo import PARTICULARS
 from services.identity.mandates.domain import TOKEN_TYPE as MANDATE
 

@@ -7,14 +7,14 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from gateway.languages import Catalogue
-from gateway.pages import standing
-from gateway.pages.documents import document_names
-from gateway.pages.own_case import NO_OFFICE
-from gateway.pages.page import ThisPage
-from gateway.pages.progress import address_of, code_of
-from gateway.pages.qr_codes import drawn
-from gateway.services import cases
+from gateway.i18n import Catalogue
+from gateway.pages.cases import status_text
+from gateway.pages.cases.applicant_view import NO_OFFICE
+from gateway.pages.cases.progress_by_code import address_of, code_of
+from gateway.pages.documents.attachments import document_names
+from gateway.rpc_methods import cases
+from gateway.web.page import ThisPage
+from gateway.web.qr_codes import drawn
 
 router = APIRouter(prefix="/cases")
 
@@ -36,12 +36,12 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
     contacts = file.get("contacts") or {"office": NO_OFFICE, "halls": []}
     code = code_of(page, file["case"])
     return page.render(
-        "counter_receipt.html",
+        "counter/receipt.html",
         case=file["case"],
         title=_title_of(file),
-        stands=standing.in_words(file, page.say),
+        stands=status_text.in_words(file, page.say),
         papers=_papers(file, page.say),
-        department=standing.department_of(file, page.say),
+        department=status_text.department_of(file, page.say),
         office=contacts["office"],
         halls=contacts["halls"][:1],
         qr=drawn(address_of(page.request.app.state.settings.base_url, code["progress_code"])),

@@ -10,16 +10,16 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
-from gateway.pages.case_work import seen_in
-from gateway.pages.counter.clerks import act, clerk_of
-from gateway.pages.evidence import version_in
-from gateway.pages.home import Looked, LookedFor, lead_to_case
-from gateway.pages.page import Page, ThisPage, text_in
-from gateway.pages.undoing import entry_in
-from gateway.places import HALL_PLACE, VISIT_PLACE
+from gateway.auth.channels import HALL_PLACE, VISIT_PLACE
+from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.pages.cases.action_forms import seen_in
+from gateway.pages.casework.undo_entry import entry_in
+from gateway.pages.counter.clerk_actions import act, clerk_of
+from gateway.pages.documents.evidence import version_in
+from gateway.pages.home.index import Looked, LookedFor, lead_to_case
 from gateway.rpc.calls import InternalError
-from gateway.services import cases
-from gateway.sessions import MESSENGER, VISIT
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
 
 log = logging.getLogger(__name__)
 
@@ -76,7 +76,7 @@ async def _show(page: Page, looked: Looked | None = None, *, status: int = 200, 
     asked = page.request.query_params
     done = asked.get("done", "")
     return page.render(
-        "counter_visit.html",
+        "counter/visit.html",
         status=status,
         matters=matters,
         services=services,

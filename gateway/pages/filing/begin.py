@@ -15,18 +15,18 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound, StepUpRequired, TooManyDrafts
-from gateway.known_answers import begin_draft
-from gateway.pages.conditions import DESPITE, Start, get_start
-from gateway.pages.days import is_day
-from gateway.pages.documents import take_chosen
-from gateway.pages.evidence import offers
-from gateway.pages.filing import confirmation
-from gateway.pages.filing.opened import ALL, address_of
+from gateway.auth.channels import VISIT_PLACE
+from gateway.pages.documents.attachments import take_chosen
+from gateway.pages.documents.evidence import offers
+from gateway.pages.filing import quick_filing
+from gateway.pages.filing.autosave import BEFORE_DRAFT, save_whole
+from gateway.pages.filing.draft_context import ALL, address_of
+from gateway.pages.filing.eligibility import DESPITE, Start, get_start
 from gateway.pages.filing.questions import save_first, show_first
-from gateway.pages.filing.saving import BEFORE_DRAFT, save_whole
-from gateway.pages.page import Page, ThisPage, text_in
-from gateway.places import VISIT_PLACE
-from gateway.services import cases
+from gateway.rpc_methods import cases
+from gateway.usecases.prefill import begin_draft
+from gateway.web.dates import is_day
+from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/items")
 
@@ -37,12 +37,14 @@ ANEW: Final = "anew"
 @router.get("/{code:code}/apply")
 async def show_start(page: ThisPage, code: str) -> Response:
     start = await _start(page, code)
-    if confirmation.is_open(page, start):
-        return confirmation.show_beginning(page, start)
+    if quick_filing.is_open(page, start):
+        return quick_filing.show_beginning(page, start)
     if not page.place.is_own_device:
         return _show(page, start)
     if start.drafts and ANEW not in page.request.query_params:
-        return page.render("filing_begun.html", item=start.item, drafts=start.drafts, existing=start.existing)
+        return page.render(
+            "filing/existing_applications.html", item=start.item, drafts=start.drafts, existing=start.existing
+        )
     if start.hindrances or start.item.get("fetched"):
         return _show(page, start)
     return show_first(page, start.item, start.known, start.existing)
@@ -59,7 +61,7 @@ async def _start(page: Page, code: str, posted: Mapping[str, Any] | None = None)
 
 def _show(page: Page, start: Start, *, status: int = 200, fault: str = "") -> Response:
     return page.render(
-        "filing_begin.html",
+        "filing/begin.html",
         status=status,
         item=start.item,
         start=start,
@@ -85,7 +87,7 @@ async def remind(page: ThisPage, code: str) -> Response:
 async def show_reminder(page: ThisPage, code: str, day: str = "") -> Response:
     if not is_day(day):
         return RedirectResponse(f"{page.place.base}/items/{code}", 303)
-    return page.render("filing_reminded.html", on=day)
+    return page.render("filing/reminder_set.html", on=day)
 
 
 @router.post("/{code:code}/apply")

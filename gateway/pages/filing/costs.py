@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from gateway.fees import amount_in_words, fee_in_words
-from gateway.languages import Catalogue
-from gateway.pages.page import text_in
+from gateway.fee_text import amount_in_words, fee_in_words
+from gateway.i18n import Catalogue
+from gateway.web.page import text_in
 
 SHOWN: Final = "_costs"
 """The name of the hidden field with the services that cost something, as the page has shown them."""

@@ -12,11 +12,11 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound, TooManyDrafts
-from gateway.known_answers import begin_filled
-from gateway.pages.filing.opened import ALL, Opened, address_of, numbers_of, open_draft
-from gateway.pages.filing.saving import BEFORE_DRAFT, item_of, revision_in, save_draft
-from gateway.pages.forms import ASKED, FilledForm
-from gateway.pages.page import Page, ThisPage
+from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
+from gateway.pages.filing.draft_context import ALL, Opened, address_of, numbers_of, open_draft
+from gateway.pages.forms.schema_form import ASKED, FilledForm
+from gateway.usecases.prefill import begin_filled
+from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/drafts")
 
@@ -153,7 +153,7 @@ def _page(
     address = f"{opened.address}/questions/{group}"
     is_alone = len(form.sections) == 1 and group != ALL
     return page.render(
-        "filing_questions.html",
+        "filing/questions.html",
         status=status,
         item=item,
         form=form.for_browser(autocomplete_for(page)),

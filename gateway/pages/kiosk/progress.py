@@ -5,20 +5,20 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from gateway.pages import progress
-from gateway.pages.case_numbers import InAddress
-from gateway.pages.page import ThisPage
+from gateway.pages.cases import progress_by_code
+from gateway.web.case_number_input import InAddress
+from gateway.web.page import ThisPage
 
 router = APIRouter(prefix="/kiosk/progress")
 
-FORM = "kiosk_progress_form.html"
+FORM = "kiosk/progress_form.html"
 
 
 @router.get("")
 async def show_form(page: ThisPage, number: InAddress = "", older: str = "") -> Response:
-    return progress.form_for(page, number, older, FORM)
+    return progress_by_code.form_for(page, number, older, FORM)
 
 
 @router.post("")
 async def show_progress(page: ThisPage) -> Response:
-    return await progress.answer(page, "kiosk_progress.html", FORM)
+    return await progress_by_code.answer(page, "kiosk/progress.html", FORM)

@@ -7,17 +7,17 @@ from typing import Annotated, Final
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
-from gateway.pages import home
-from gateway.pages.idle_time import FIRST_PAGE
-from gateway.pages.page import Page, ThisPage
-from gateway.sessions import KIOSK_NAME, LANGUAGE_SECONDS
+from gateway.auth.sessions import KIOSK_NAME, LANGUAGE_SECONDS
+from gateway.pages.home import index
+from gateway.web.kiosk_idle_timeout import FIRST_PAGE
+from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/kiosk")
 
 MAX_NAME: Final = 60
 CHOICES: Final = ("apply", "cases", "progress", "print")
 """The names of the four buttons on the kiosk's home page. Each name is also the button's address below this page, and
-the name of its picture in `kiosk.html`."""
+the name of its picture in `kiosk/start.html`."""
 
 Words = Annotated[str, Query(max_length=200)]
 
@@ -25,17 +25,17 @@ Words = Annotated[str, Query(max_length=200)]
 @router.get("")
 async def go_to_start() -> Response:
     """Redirect people who type the address without the last slash: all pages of the kiosk are below it
-    (`gateway.places`)."""
+    (`gateway.auth.channels`)."""
     return RedirectResponse(FIRST_PAGE, 303)
 
 
 @router.get("/")
-async def show_start(page: ThisPage, looked: home.LookedFor, place: Words = "") -> Response:
+async def show_start(page: ThisPage, looked: index.LookedFor, place: Words = "") -> Response:
     """Show the kiosk's home page. To give a kiosk its name, open this page once with the parameter `place` when setting
     it up. The kiosk's browser then remembers the name."""
     if looked.is_search and page.visitor:
-        return await home.show_home(page, looked)
-    response = page.render("kiosk.html", kiosk_name=name_of(page, place), choices=CHOICES)
+        return await index.show_home(page, looked)
+    response = page.render("kiosk/start.html", kiosk_name=name_of(page, place), choices=CHOICES)
     if place and _is_name(place):
         page.cookies.set(response, KIOSK_NAME, place.encode().hex(), LANGUAGE_SECONDS)
     return response

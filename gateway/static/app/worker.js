@@ -13,7 +13,7 @@ const require = (fits) => { if (!fits) throw new Error("a gateway of another ver
 
 const keepFile = async (cache, file) => {
   const answer = await fetch(file, { cache: "reload" });
-  // nobody may keep a file of another version under this address (gateway/assets.py)
+  // nobody may keep a file of another version under this address (gateway/web/static_files.py)
   require(answer.ok && answer.headers.get("Cache-Control") !== "no-cache");
   await cache.put(file, answer);
 };

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from contracts.actors import Actor
-from gateway.files.checking import Checker
-from gateway.files.scanner import ScannerAway
+from gateway.files.upload_checks import Checker
+from gateway.files.virus_scanner import ScannerAway
 from gateway.rpc.calls import Call
 from onehall.local.virus_scanner import EICAR
 from services.cases import commands as case_commands

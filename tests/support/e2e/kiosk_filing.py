@@ -6,7 +6,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from gateway.pages.qr_codes import drawn
+from gateway.web.qr_codes import drawn
 from tests.accessibility import PHONE
 from tests.processes import SLOW
 

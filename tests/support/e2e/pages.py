@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
 from cli.demo import ITEM, PASSWORD
-from gateway.languages import CATALOGUES, Catalogue
+from gateway.i18n import CATALOGUES, Catalogue
 from tests.accessibility import WIDE
 from tests.browsers import SHARED
 from tests.processes import SLOW, wait_until

@@ -8,7 +8,7 @@ from datetime import date
 
 from playwright.sync_api import expect
 
-from gateway.languages import CATALOGUES
+from gateway.i18n import CATALOGUES
 from tests.id_numbers import new_id_number
 from tests.processes import wait_until
 from tests.support.e2e.pages import follow

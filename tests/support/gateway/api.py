@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
-from gateway.api.callers import SCOPES
+from gateway.api.authentication import SCOPES
 from gateway.app import create_app
 from tests.unit.gateway_fakes import FakeRpc, make_settings
 

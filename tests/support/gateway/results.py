@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import unquote
 
-from gateway.certificates import pdf, wording
-from gateway.languages import CATALOGUES
+from gateway.certificates import pdf, texts
+from gateway.i18n import CATALOGUES
 from tests.unit.gateway_fakes import NAME
 
 CODE = "2345-6789-wxyz-abcd"
@@ -75,7 +75,7 @@ RESULT = VERIFIED | {
 
 
 def made(printed: dict[str, Any], language: str = "zh-Hans") -> bytes:
-    return pdf.make(wording.said(printed, CATALOGUES[language], "https://hall.example"))
+    return pdf.make(texts.said(printed, CATALOGUES[language], "https://hall.example"))
 
 
 def name_of(answer: Any) -> str:

@@ -1,0 +1,1 @@
+"""API routes and schemas for the account: access log, inbox and mandates."""

@@ -1,0 +1,66 @@
+"""The schemas of mandates."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from gateway.api.person_id_schemas import IdentityDocument
+from gateway.api.schemas import DAY_FORMAT, Body, Code, Text
+
+Who = Annotated[Text, Field(min_length=1, max_length=300)]
+Day = Annotated[Text, Field(max_length=20, examples=["2027-06-30"], json_schema_extra=DAY_FORMAT)]
+
+
+class MandateGrant(Body):
+    """A mandate for one service item or for one case."""
+
+    agent: Who = Field(description="ID number, number of another identity document, phone number or user name")
+    item: Code | None = None
+    number: Code | None = None
+    until: Day = Field(description="the last day, at most a year from now")
+
+
+class Mandate(BaseModel):
+    id: UUID
+    kind: Literal["authorisation", "guardianship"]
+    name: str | None = Field(
+        description="the name of the other person. Until they have accepted, it is what you entered for them, masked"
+    )
+    item: str | None
+    number: str | None
+    status: Literal["offered", "live", "ended"]
+    created_at: datetime
+    ends_at: datetime
+    ended_by: str | None
+
+
+class Mandates(BaseModel):
+    given: list[Mandate]
+    received: list[Mandate]
+
+
+class Confirmation(Body):
+    """The guardianship to confirm. Name each of the two people, ward and guardian, either by `..._id_number` or by
+    `..._document`."""
+
+    ward_id_number: Who | None = None
+    guardian_id_number: Who | None = None
+    ward_document: IdentityDocument | None = None
+    guardian_document: IdentityDocument | None = None
+    ward_birth_date: Day | None = Field(default=None, description="needed if the number does not contain it")
+    guardian_birth_date: Day | None = Field(default=None, description="needed if the number does not contain it")
+    ward_name: Annotated[Text, Field(min_length=1, max_length=100)] | None = Field(
+        default=None, description="needed for a ward who has no account yet"
+    )
+    until: Day | None = Field(
+        default=None, description="the last day, at most a year from now; needed if the ward is an adult"
+    )
+
+
+class ConfirmedGuardianship(BaseModel):
+    id: UUID
+    ends_at: datetime

@@ -1,0 +1,163 @@
+"""Identifies the callers of the API, and gives routes what they need from the application."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Depends, Request, Security
+from fastapi.security import (
+    HTTPAuthorizationCredentials,
+    HTTPBearer,
+    OAuth2AuthorizationCodeBearer,
+    SecurityScopes,
+)
+from fastapi.security.http import HTTPBase
+
+from contracts.actors import FILE_SCOPE, WORK_SCOPE, Actor
+from contracts.errors import SessionEnded
+from contracts.evidence import ANSWER_SCOPE
+from gateway.auth.tokens import InsufficientScope, ProgramNotKnown, TokenRefused, Tokens
+from gateway.catalogue_cache import Items
+from gateway.files.service import Files
+from gateway.http.head_requests import is_head
+from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc_methods import identity
+from gateway.usecases.webhook_url_check import Endpoints
+from gateway.web import action_metrics
+
+SCOPES = {
+    "cases": "File and follow cases, rate them, read the inbox",
+    WORK_SCOPE: "Work on the cases that are assigned to the program (case systems of departments)",
+    FILE_SCOPE: "File cases for people whom the organisation has identified (programs of partners with an agreement)",
+    "events": "Subscribe to the events of cases (programs of departments and of organisations with an agreement)",
+    ANSWER_SCOPE: "Answer requests for evidence (programs of organisations with an agreement)",
+    "codes": "Read one-time codes that wait to be sent (programs of the platform only)",
+    "contacts": "Read how accounts are reached (programs of the platform only)",
+}
+
+bearer = HTTPBearer(auto_error=False, scheme_name="bearer", bearerFormat="JWT", description="RFC 9068, ES256")
+bound = HTTPBase(
+    auto_error=False,
+    scheme="dpop",
+    scheme_name="dpop",
+    description="RFC 9449: a token that is bound to a key, with a proof of the key in the header `DPoP`",
+)
+oauth = OAuth2AuthorizationCodeBearer(
+    authorizationUrl="/oauth/authorize",
+    tokenUrl="/oauth/token",
+    scopes=SCOPES,
+    scheme_name="oauth2",
+    auto_error=False,
+)
+
+
+async def describe_schemes(
+    _: Annotated[HTTPAuthorizationCredentials | None, Depends(bearer)],
+    __: Annotated[HTTPAuthorizationCredentials | None, Depends(bound)],
+    ___: Annotated[str | None, Depends(oauth)],
+) -> None:
+    """Makes the API's description list the ways to authenticate. This function does nothing else: FastAPI reads its
+    parameters, and `_actor_of` reads the header of a request."""
+
+
+async def get_actor(request: Request, scopes: SecurityScopes, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+    """Return the actor (who is calling) that the request's access token names. Raise `InsufficientScope` if the token
+    lacks a scope that the route needs."""
+    actor = await _actor_of(request)
+    for scope in scopes.scopes:
+        if not actor.has_scope(scope):
+            raise InsufficientScope(scope)
+    return actor
+
+
+async def get_subscriber(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+    """Return the actor if they may manage a department's subscriptions: a program with the scope `events`, or an
+    officer with the scope `cases`. Raise `InsufficientScope` for anybody else."""
+    actor = await _actor_of(request)
+    if not (actor.has_scope("events") or (actor.has_role("officer") and actor.has_scope("cases"))):
+        raise InsufficientScope("events")
+    return actor
+
+
+async def get_source(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+    """Return the actor if they may answer requests for evidence: a department's program or officer, or the program of
+    another organisation, which has a scope of its own for this. Raise `InsufficientScope` for anybody else."""
+    actor = await _actor_of(request)
+    if not (actor.has_scope(ANSWER_SCOPE) or actor.has_scope("cases")):
+        raise InsufficientScope(ANSWER_SCOPE)
+    return actor
+
+
+async def _actor_of(request: Request) -> Actor:
+    scheme, _, token = request.headers.get("authorization", "").partition(" ")
+    actor = await _named_by(request, scheme.lower(), token.strip())
+    request.state.channel = action_metrics.channel_of_caller(actor)
+    return await _still_present(request, actor, token.strip())
+
+
+async def _named_by(request: Request, scheme: str, token: str) -> Actor:
+    tokens: Tokens = request.app.state.tokens
+    if scheme == "bearer" and token:
+        return await tokens.actor_of(token)
+    if scheme == "dpop":
+        # RFC 9449, section 4.3: "There is not more than one DPoP HTTP request header field". If there are two, the
+        # joined text is not a valid proof
+        proof = ",".join(request.headers.getlist("dpop"))
+        url = request.app.state.settings.base_url + request.url.path
+        method = "HEAD" if is_head() else request.method
+        return await tokens.actor_of_proved(token, proof, method, url)
+    raise TokenRefused
+
+
+async def _still_present(request: Request, actor: Actor, token: str) -> Actor:
+    """Return the actor, or refuse the token if it belongs to a clerk who acts for a citizen and the citizen has left
+    the counter. Such a token is refused at once, even if it has not expired yet.
+
+    For this, `identity` is asked at every request with such a token. The counter's pages need no check, since they get
+    their tokens from `identity`.
+    """
+    if actor.act is None or actor.channel != "hall":
+        return actor
+    try:
+        await rpc_of(request).call(identity.get_subject, token)
+    except SessionEnded as error:
+        raise TokenRefused("the token is no longer valid") from error
+    return actor
+
+
+CasesActor = Annotated[Actor, Security(get_actor, scopes=["cases"])]
+
+
+async def require_known_program(actor: CasesActor) -> Actor:
+    """Return the actor. Raise `ProgramNotKnown` if the call comes from a program that has registered itself."""
+    if actor.is_of_stranger:
+        raise ProgramNotKnown
+    return actor
+
+
+async def get_rpc(request: Request) -> Rpc:
+    return rpc_of(request)
+
+
+async def get_items(request: Request) -> Items:
+    items: Items = request.app.state.items
+    return items
+
+
+async def get_files(request: Request) -> Files:
+    files: Files = request.app.state.files
+    return files
+
+
+async def get_endpoints(request: Request) -> Endpoints:
+    endpoints: Endpoints = request.app.state.endpoints
+    return endpoints
+
+
+ActorOfKnownProgram = Annotated[Actor, Depends(require_known_program)]
+CodesActor = Annotated[Actor, Security(get_actor, scopes=["codes"])]
+ContactsActor = Annotated[Actor, Security(get_actor, scopes=["contacts"])]
+Services = Annotated[Rpc, Depends(get_rpc)]
+WebhookEndpoints = Annotated[Endpoints, Depends(get_endpoints)]
+Stored = Annotated[Files, Depends(get_files)]
+Catalogue = Annotated[Items, Depends(get_items)]

@@ -1,0 +1,52 @@
+"""Bulletins: what departments publish. Everybody can read them, without a token."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query, Request
+from starlette.responses import JSONResponse, Response
+
+from gateway.api.authentication import Services
+from gateway.api.bulletins.bulletin_schemas import Bulletin, BulletinKind, BulletinList
+from gateway.api.routers import make_router
+from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
+from gateway.rpc_methods import notify
+from gateway.usecases.bulletin_files import with_addresses
+
+router = make_router("bulletins", "/bulletins")
+
+
+@router.get("", response_model=BulletinList)
+async def list_bulletins(
+    request: Request,
+    services: Services,
+    q: Annotated[
+        Text | None, Query(max_length=200, description="words that must all be in the title, the text or the topics")
+    ] = None,
+    kind: Annotated[BulletinKind | None, Query()] = None,
+    department: Annotated[Code | None, Query()] = None,
+    topic: Annotated[Code | None, Query()] = None,
+    item: Annotated[Code | None, Query(description="the code of a service that the bulletin is about")] = None,
+    cursor: Cursor = None,
+    limit: Limit = 20,
+) -> Response:
+    """List the bulletins. Those that were published or corrected last come first."""
+    wanted = (q, kind, department, topic, item)
+    found = await services.call(notify.list_bulletins, *wanted, cursor, limit)
+    return JSONResponse(found | {"items": [with_addresses(each, _below(request)) for each in found["items"]]})
+
+
+@router.get("/{bulletin:code}", response_model=Bulletin)
+async def get_bulletin(
+    request: Request,
+    services: Services,
+    bulletin: Id,
+    version: Annotated[Version | None, Query(description="an earlier version from `versions`")] = None,
+) -> Response:
+    """Get a bulletin with its whole text. If the bulletin was withdrawn, you only get the reason for that."""
+    return JSONResponse(with_addresses(await services.call(notify.get_bulletin, bulletin, version), _below(request)))
+
+
+def _below(request: Request) -> str:
+    return f"{request.app.state.settings.base_url}/bulletins"

@@ -1,0 +1,1 @@
+"""API routes and schemas for cases and their progress."""

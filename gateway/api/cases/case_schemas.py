@@ -1,0 +1,431 @@
+"""The schemas of cases and their history."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Annotated, Any, Literal
+
+from pydantic import BaseModel, Field
+
+from contracts.actors import CHANNELS
+from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
+from gateway.api.counter.presence_schemas import NewPerson
+from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, LanguageText, Note, Text, Version
+
+CaseStatus = Literal[
+    "submitted",
+    "accepted",
+    "provisionally_accepted",
+    "correction_requested",
+    "suspended",
+    "not_accepted",
+    "withdrawn",
+    "lapsed",
+    "closed",
+]
+Decision = Literal["approved", "refused"]
+
+
+class CaseFiling(Body):
+    item: Code
+    form: Form
+    item_version: int | None = Field(
+        default=None,
+        ge=1,
+        description="the version whose form was filled in; if it is not the current one, the answer is 409",
+    )
+    consents: list[Code] | None = Field(
+        default=None,
+        max_length=20,
+        description="documents that the platform may get from their issuers, from the item's `fetched`. If a consent"
+        " cannot be used, the case is filed all the same, and the answer names it in `unused_consents`",
+    )
+    declarations: list[Code] | None = Field(
+        default=None, max_length=30, description="documents that the applicant declares instead of handing them in"
+    )
+    documents: Ids | None = Field(
+        default=None,
+        max_length=30,
+        description="ids of files that were uploaded to drafts of this item. A list, even an empty one, must be"
+        " complete: if a required document is missing, the answer is 422. Without a list, documents that are only"
+        " needed for the acceptance may follow until then",
+    )
+    applicant: NewPerson | None = Field(
+        default=None, description="for partners: the person for whom you file. You have checked their identity document"
+    )
+    reference: Annotated[Text, Field(min_length=1, max_length=100)] | None = Field(
+        default=None,
+        description="for partners, needed: your own number for this application. However often you call, it files one"
+        " case. It must not contain an ID number",
+    )
+
+
+class MissingThing(Body):
+    """Something that the applicant must add to the case: a document, an answer in the form, or anything else, which
+    `text` describes. At least one of the members is needed."""
+
+    document: Code | None = Field(default=None, description="the code of a document of the item")
+    field: Code | None = Field(default=None, description="a field of the item's form")
+    text: Annotated[Text, Field(max_length=500)] | None = None
+    reason: Literal["unreadable", "incomplete", "expired", "other"] | None = Field(
+        default=None,
+        description="with `document`: what is wrong with the one that is there. `incomplete`: a page or the signature"
+        " is missing. Emails name the reason in the reader's language, and never your own words",
+    )
+
+
+class PassedPaper(Body):
+    """A document on paper or as a file that one office passes on to another one, together with the case."""
+
+    document: Code
+    form: Literal["original", "copy", "electronic"] = Field(
+        default="original", description="`original` if you leave it out"
+    )
+    copies: int = Field(default=1, ge=1, le=99, description="1 if you leave it out")
+
+
+class Appointment(Body):
+    """An appointment with the applicant: a site visit, a hearing or the like."""
+
+    on: Day = Field(strict=False, description="the day")
+    time: Annotated[Text, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")] | None = Field(
+        default=None, examples=["14:30"]
+    )
+    place: Annotated[Text, Field(min_length=1, max_length=200)]
+    who: Annotated[Text, Field(max_length=200)] | None = Field(
+        default=None, description="who comes for the office, so that the applicant knows whom to let in"
+    )
+
+
+_DETAILS = {
+    *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
+    "appointment",
+}
+
+
+class CaseAction(Body):
+    action: Code = Field(
+        examples=["accept", "request_correction", "correct", "approve", "refuse", "withdraw"],
+        description="`accept_and_approve` and `accept_and_refuse` accept and decide in one call, and finish no"
+        " other step. With `finish_step` the applicant confirms a step of their own, or staff do so for them."
+        " `ask_for_photo` asks the applicant for the photo that the certificate shows",
+    )
+    note: Note | None = Field(
+        default=None,
+        description="the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`,"
+        " `transfer`, `return_papers` and `reopen`, with `request_correction` without `missing`, and with `suspend`"
+        " without `appointment`",
+    )
+    form: Form | None = None
+    missing: list[MissingThing] | None = Field(
+        default=None,
+        max_length=50,
+        description="with `request_correction` and `accept_provisionally`: everything that is missing, in one list. A"
+        " second request for a correction can only name things from the first",
+    )
+    until: Day | None = Field(
+        default=None,
+        strict=False,
+        description="with `request_correction` and `accept_provisionally`: the last day on which the applicant can"
+        " answer",
+    )
+    reason: Code | None = Field(
+        default=None, description="with `suspend`: the legal reason why this time does not count towards the limit"
+    )
+    appointment: Appointment | None = Field(
+        default=None,
+        description="with `suspend` for an `inspection`, a `hearing`, an `expert-review` or an `appraisal`: the"
+        " applicant is told, and reminded the day before",
+    )
+    to: Code | None = Field(
+        default=None,
+        description="with `delegate` or `transfer` a department, with `assign` an account, with `finish_step` a step",
+    )
+    region: Code | None = Field(
+        default=None, description="with `transfer`: the region (GB/T 2260), if it is another one"
+    )
+    papers: list[PassedPaper] | None = Field(
+        default=None, max_length=50, description="with `pass_on`: the documents that are passed on"
+    )
+    way: Literal["download", "counter", "post"] | None = Field(
+        default=None, description="with `deliver`: how the applicant gets the result"
+    )
+    tracking: Code | None = Field(default=None, description="with `deliver` by post: the carrier's tracking number")
+    seen: list[Code] | None = Field(
+        default=None,
+        max_length=50,
+        description="codes of documents whose originals staff have seen. With `accept` and `accept_and_approve`, no"
+        " other document may then be missing; with `correct` and `supply` at a counter, the documents that the counter"
+        " has on paper",
+    )
+    newer: Literal["ask", "keep", "replace"] | None = Field(
+        default=None,
+        description="with `approve` and `accept_and_approve`, if the applicant has a valid certificate of a later"
+        " application about the same matter: `keep` it, which is also done if you leave this out, or `replace` it. With"
+        " `ask` nothing is approved then: the answer is 422 and names the later case",
+    )
+
+    granted: Form | None = Field(
+        default=None,
+        description="with `approve` and `accept_and_approve`: what the result says besides the applicant's answers,"
+        " such as the refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that"
+        " the result needs may be missing, and neither may its photo",
+    )
+
+    official: Official | None = Field(default=None, description=OFFICIAL)
+    confirmed_by: Official | None = Field(default=None, description=f"with `reopen`, and {CONFIRMED_BY}")
+
+    def details(self) -> dict[str, Any] | None:
+        """Return the members of the request that only some actions use.
+        Return `None` if there are none."""
+        asked = self.model_dump(mode="json", exclude_none=True, include=_DETAILS)
+        return asked or None
+
+
+class Due(BaseModel):
+    """The time limit of a case. `on` is the last day of the promised limit, and `statutory_on` that of the statutory
+    one. `days_left` is only set while the time limit is paused (`stopped`)."""
+
+    state: Literal["none", "stopped", "running", "due_soon", "overdue", "escalated"]
+    on: date | None
+    statutory_on: date | None
+    days_left: int | None
+    is_tentative: bool = Field(description="true while the public holidays of that year are not published")
+    answer_on: date | None = Field(
+        default=None, description="where applicants read it: the last working day within the promised limit"
+    )
+
+
+class JointName(BaseModel):
+    number: str
+    item_name: LanguageText
+
+
+class UnusedConsent(BaseModel):
+    """A document that the applicant has to hand in, because the platform cannot use the consent to get it from its
+    issuer."""
+
+    number: str = Field(
+        description="the number of the case; in a joint case, that of the part, or of the first part if no part needs"
+        " the document"
+    )
+    document: str
+    reason: str = Field(
+        examples=["not-fetched", "no-agreement", "not-own", "asked-too-often", "answers-changed", "later-part"],
+        description="`not-fetched`: the platform does not get this document for the item; `no-agreement`: its issuer"
+        " may not be asked now; `not-own`: the document is found by the applicant's confirmed ID number, and the form"
+        " has another one; `asked-too-often`; `answers-changed`: it was looked up for the draft with other answers;"
+        " `later-part`: only a part of the joint case that has not begun needs it",
+    )
+    detail: LanguageText = Field(description="the reason in words, and what the applicant can do")
+
+
+class Repeat(BaseModel):
+    """Another case in which answers are the same that may count only once, such as the number of an invoice. It is
+    open, or was approved and its result is valid. An approved payment counts whatever became of its case."""
+
+    number: str
+    answers: list[str] = Field(description="the fields of this case's form that have the same answers there")
+    department: str = Field(description="the department that handles the other case. It can tell you more")
+    region: str
+    may_open: bool = Field(description="whether you may see the other case. If not, the members below are null")
+    item_name: LanguageText | None
+    status: CaseStatus | None
+    decision: Decision | None
+    was_approved: bool | None = Field(default=None, description="whether it was ever approved, also before a reopening")
+    submitted_at: datetime | None
+    valid_until: date | None
+
+
+class CaseReference(BaseModel):
+    """A number that a department's own system or a partner has for the case."""
+
+    owner: str = Field(description="the department, or the partner")
+    reference: str
+
+
+class CaseReferences(BaseModel):
+    items: list[CaseReference]
+    next: str | None
+
+
+class NewReference(Body):
+    reference: Annotated[Text, Field(min_length=1, max_length=100, description="the number in your own system")]
+
+
+class StillMissing(BaseModel):
+    """Something that the applicant still has to add to the case."""
+
+    document: str | None = Field(description="the code of a document of the item: upload a file for it")
+    field: str | None = Field(description="a field of the item's form: send the whole form again")
+    name: LanguageText | None = Field(description="the name of the document or field")
+    text: str | None = Field(description="what staff have written about it")
+
+
+class Doubt(BaseModel):
+    """An answer of the form that cannot be true, or that only fills a gap. The applicant was asked about it on our own
+    pages. Ask them, or compare it with the documents."""
+
+    field: str
+    rule: str = Field(
+        examples=["same-number", "birth-date", "age", "no-name", "no-address", "no-phone"], description="what is odd"
+    )
+    other: str = Field(description="the field that the answer does not fit, or an empty text")
+    value: str = Field(description="what the other field tells, such as the date of birth in an ID number, or empty")
+
+
+class Case(BaseModel):
+    number: str
+    item: str
+    item_name: LanguageText
+    department: str
+    region: str
+    kind: str
+    status: CaseStatus
+    decision: Decision | None
+    channel: Literal[CHANNELS]  # type: ignore[valid-type]
+    submitted_at: datetime
+    updated_at: datetime
+    sequence: int = Field(
+        description="the number of the last entry in the history; also the version of the case, as in its `ETag`"
+    )
+    step: str | None = Field(description="the current step of the item's procedure")
+    awaits_applicant: bool = Field(
+        default=False, description="the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"
+    )
+    handled_by: str | None = Field(description="the department that handles it now")
+    answer_by: date | None = Field(description="the last day on which the applicant can answer")
+    delivered_by: str | None
+    due: Due
+    filed_hall: str | None = Field(description="the hall where it was filed, if that is in another region")
+    papers: str | None = Field(description="where the documents are now that were handed in there on paper")
+    appointment_on: date | None = Field(
+        default=None, description="the day of the appointment for which the case is suspended"
+    )
+    joint: str | None = Field(description="the number of the joint case that it is a part of")
+    joint_case: JointName | None = Field(default=None, description="the joint case with its name, in lists")
+    applicant: str = Field(description="the account that the case is for")
+    item_version: int = Field(
+        description="the version of the item under which the case was filed, which stays valid for it"
+    )
+    assigned: Literal["nobody", "me", "colleague"] | None = Field(
+        default=None,
+        description="who works on the case; in lists, for staff and for departments' case systems. For staff, a system"
+        " is a `colleague`",
+    )
+    assigned_name: str | None = Field(
+        default=None,
+        description="the name of the colleague or the system, for staff of the same department, if it is known",
+    )
+    named: str | None = Field(
+        default=None,
+        description="whom or what the application is about, such as the name of the child: parents apply for each of"
+        " their children. Lists of staff and their programs name nobody",
+    )
+    form: dict[str, Any] | None = None
+    repeats: list[Repeat] | None = Field(
+        default=None,
+        description="for officers, clerks and their programs, in the answer to `GET /cases/{number}`: other cases with"
+        " the same answers, by whomever. Look at them before you decide",
+    )
+    doubts: list[Doubt] | None = Field(
+        default=None,
+        description="for officers, clerks and their programs, in the answer to `GET /cases/{number}`: answers that"
+        " cannot be true. Look at them before you decide",
+    )
+    unused_consents: list[UnusedConsent] | None = Field(
+        default=None,
+        description="in the answer to a filing: consents that cannot be used. The case is filed all the same",
+    )
+    progress_code: str | None = Field(
+        default=None, description="for the applicant: with this code, anybody can see the progress without signing in"
+    )
+    progress_page: str | None = Field(
+        default=None,
+        description="for partners, in the answer to a filing: a link for the applicant, which shows the progress for 90"
+        " days",
+    )
+    missing: list[StillMissing] | None = Field(
+        default=None, description="for partners, in lists: what must still be handed in"
+    )
+    photo: Literal["missing", "requested", "arrived"] | None = Field(
+        default=None,
+        description="for departments' case systems, if the case is open and its certificate shows a photo: whether the"
+        " photo is there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to"
+        " `GET /cases/{number}` and `ask_for_photo`",
+    )
+    references: list[CaseReference] | None = Field(
+        default=None, description="in the answer to `GET /cases/{number}`: the numbers that others have for the case"
+    )
+
+
+class CaseList(BaseModel):
+    items: list[Case]
+    next: str | None
+
+
+class ReadCase(Body):
+    """The number of a case, and the version of the case that the officer has read."""
+
+    number: CaseNumber
+    sequence: Version
+
+
+class CaseAssignment(Body):
+    """The cases to assign, and the colleagues who get them. Name the cases in `cases`, or name a worklist by `shown`,
+    `assigned` and `cursor`."""
+
+    to: list[Code] = Field(
+        min_length=1,
+        max_length=20,
+        description="the accounts of colleagues, or client ids of systems. All get the same number of cases",
+    )
+    cases: list[ReadCase] | None = Field(default=None, min_length=1, max_length=100)
+    shown: Code | None = Field(default=None, examples=["all", "mine", "unassigned", "overdue", "waiting", "escalated"])
+    assigned: Code | None = Field(default=None, description="the account of the officer who has the cases now")
+    cursor: Annotated[Text, Field(max_length=200)] | None = Field(
+        default=None, description="`next` of the previous answer"
+    )
+
+
+class AssignedCases(BaseModel):
+    given: dict[str, int] = Field(description="account -> the number of cases that it got")
+    left: list[str] = Field(
+        description="cases that were not assigned: they have changed since you read them, or none of these colleagues"
+        " may handle them"
+    )
+    next: str | None = Field(description="the `cursor` for the next call, since one call assigns 100 cases at most")
+
+
+class NextCase(BaseModel):
+    number: str | None = Field(description="null if no case waits")
+
+
+class PersonCases(BaseModel):
+    items: list[Case]
+    is_whole: bool = Field(description="false if there are older cases")
+
+
+class HistoryEntry(BaseModel):
+    sequence: int = Field(
+        description="if you act for the applicant, numbers are missing: entries about ratings are personal"
+    )
+    at: datetime
+    event: str
+    channel: str
+    actor: str
+    note: str | None
+    details: dict[str, Any] | None = None
+    hall: str | None = Field(default=None, description="the hall at whose counter it was")
+    actor_name: str | None = Field(default=None, description="for staff: the name of the colleague in their department")
+    asked_by_name: str | None = Field(
+        default=None, description="for staff: the colleague who asked for this, if it needed two officers"
+    )
+    program_name: str | None = Field(
+        default=None, description="for staff: the department's own system, if the colleague did this there"
+    )
+
+
+class History(BaseModel):
+    items: list[HistoryEntry]
+    next: str | None

@@ -1,0 +1,33 @@
+"""The schemas of a case's progress."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Literal
+
+from pydantic import BaseModel, Field
+
+from gateway.api.cases.case_schemas import Due
+from gateway.api.schemas import LanguageText
+
+
+class ProgressEntry(BaseModel):
+    at: datetime
+    event: str
+
+
+class Progress(BaseModel):
+    number: str
+    item: str
+    item_name: LanguageText
+    department: str
+    department_name: LanguageText = Field(description="the name of who is competent. Empty if only the code is known")
+    status: str
+    decision: str | None
+    submitted_at: datetime
+    updated_at: datetime
+    due: Due
+    answer_by: date | None = Field(description="the last day on which the applicant can answer")
+    awaited: Literal["applicant", "department", "nobody"] = Field(description="who has to act next")
+    missing: list[LanguageText] = Field(description="documents and fields that the applicant must add")
+    history: list[ProgressEntry]

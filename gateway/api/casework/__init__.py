@@ -1,0 +1,1 @@
+"""API routes and schemas for officers' notes and the second officer."""

@@ -1,0 +1,22 @@
+"""Levels of identity assurance, for the programs of the counter."""
+
+from __future__ import annotations
+
+from starlette.responses import JSONResponse, Response
+
+from gateway.api.authentication import CasesActor, Services
+from gateway.api.counter.identity_assurance_schemas import AssuranceRaised, CardSeen
+from gateway.api.person_id_schemas import number_of
+from gateway.api.routers import make_router
+from gateway.rpc_methods import identity
+
+router = make_router("assurance")
+
+
+@router.post("/assurance", response_model=AssuranceRaised)
+async def raise_assurance(services: Services, actor: CasesActor, seen: CardSeen) -> Response:
+    """Raise the account of a citizen who is at the counter to assurance level 3. Only a clerk at the hall who has seen
+    the citizen's identity card may do this."""
+    former = number_of(None, seen.former) if seen.former else None
+    arguments = (seen.username, number_of(seen.id_number, seen.document), former, seen.name)
+    return JSONResponse(await services.by(actor).call(identity.raise_assurance, *arguments))

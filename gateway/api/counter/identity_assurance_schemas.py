@@ -1,0 +1,47 @@
+"""The schemas for raising the level of identity assurance."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from pydantic import BaseModel, Field
+
+from gateway.api.person_id_schemas import IdentityDocument
+from gateway.api.schemas import Body, Text
+
+
+class CardSeen(Body):
+    username: Annotated[
+        Text,
+        Field(
+            min_length=1,
+            max_length=254,
+            description="the user name that the person gives; or their confirmed phone number, email address or ID"
+            " number",
+        ),
+    ]
+    id_number: Annotated[Text, Field(min_length=1, max_length=40, description="on the card")] | None = None
+    document: IdentityDocument | None = Field(default=None, description="instead of `id_number`")
+    former: IdentityDocument | None = Field(
+        default=None,
+        description="the document that was confirmed before, if `document` is new, such as a renewed passport",
+    )
+    name: (
+        Annotated[
+            Text,
+            Field(
+                min_length=1,
+                max_length=100,
+                description="on the card. Needed if the person has not entered this document's number in their account",
+            ),
+        ]
+        | None
+    ) = None
+
+
+class AssuranceRaised(BaseModel):
+    name: str = Field(description="masked", examples=["陈*明"])
+    level: int
+    joined: bool = Field(
+        default=False, description="whether an account from a counter or an external login was merged into this one"
+    )

@@ -1,0 +1,1 @@
+"""API routes and schemas for a department's subscriptions, webhooks, standard texts and statistics."""

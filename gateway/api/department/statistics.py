@@ -1,0 +1,46 @@
+"""Figures of a department's cases."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+from starlette.responses import JSONResponse, Response
+
+from gateway.api.authentication import CasesActor, Services
+from gateway.api.department.statistics_schemas import CaseStatistics
+from gateway.api.routers import make_router
+from gateway.api.schemas import Text
+from gateway.rpc_methods import cases
+
+router = make_router("cases", "/statistics")
+
+Month = Annotated[Text | None, Query(max_length=10, description="the first month, `2026-11`")]
+Since = Annotated[
+    Text | None, Query(alias="from", max_length=10, description="the last month. Without it, you get twelve months")
+]
+Code = Annotated[Text | None, Query(max_length=64)]
+
+Region = Annotated[Text | None, Query(max_length=64, description="a region (GB/T 2260), with everything in it")]
+
+
+@router.get("/cases", response_model=CaseStatistics)
+async def get_case_statistics(
+    services: Services,
+    actor: CasesActor,
+    department: Code = None,
+    item: Code = None,
+    since: Since = None,
+    until: Month = None,
+    region: Region = None,
+) -> Response:
+    """Get the figures of a department's cases. They are for its officers and programs. Operators get those of any
+    department, or of all together. Officers of a region's hall only get the figures of this hall's region.
+
+    `now` is counted every 15 seconds. The figures of a month include each event within seconds.
+    """
+    asked = (department, item, since, until, region)
+    figures = await services.by(actor).call(cases.get_case_statistics, *asked)
+    # whoever reads these day after day could tell one person from the difference, so only the page has them
+    shown = {name: value for name, value in figures.items() if name != "fairness"}
+    return JSONResponse(shown, headers={"Cache-Control": "no-store"})

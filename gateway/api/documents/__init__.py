@@ -1,0 +1,1 @@
+"""API routes and schemas for documents, declarations and evidence."""

@@ -1,0 +1,58 @@
+"""The schemas of documents and their files."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from gateway.api.documents.declaration_schemas import Declared
+
+
+class File(BaseModel):
+    id: UUID
+    document: str
+    name: str
+    length: int
+    received: int
+    status: str = Field(
+        description="`uploading`, `received` (not checked yet, and nobody can read it), `clean` or `refused`"
+    )
+    fault: str | None
+    media_type: str | None = Field(description="the type of the file as it is kept, like `length` and `sha256`")
+    sha256: str | None
+    channel: str
+    is_submitted: bool = Field(
+        description="false for a file of a draft, and for one of an answer that was not submitted yet (by the action"
+        " `correct` or `supply`). Only the applicant sees such a file, and can delete it"
+    )
+    created_at: datetime
+    expires_at: datetime | None
+
+
+class AskedDocument(BaseModel):
+    code: str
+    types: list[str] = Field(
+        description="the types in which files are kept. If these include jpeg or png, pictures in other formats are"
+        " converted"
+    )
+    most: int
+    most_bytes: int = Field(description="the most bytes of a file as it is kept. You may send a larger picture")
+    files: list[File]
+
+
+class Documents(BaseModel):
+    asked: list[AskedDocument]
+    missing: list[str] = Field(description="documents that the applicant must still hand in")
+    until_acceptance: list[str] = Field(
+        description="the documents in `missing` that may follow after the filing. The department needs them before it"
+        " accepts the case",
+    )
+    may_follow: list[str] = Field(
+        description="the documents in `missing` that may even follow after a provisional acceptance"
+    )
+    declared: list[Declared] = Field(description="documents that the applicant has declared instead of handing them in")
+    declarable: list[str] = Field(description="documents that the applicant can still declare while the case is open")
+    seen: list[str] = Field(description="documents whose originals staff have seen, so that no file is needed")
+    fetched: list[str] = Field(description="documents that came from their issuer, so that no file is needed")

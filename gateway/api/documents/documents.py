@@ -1,0 +1,140 @@
+"""Documents of drafts and cases: uploading their files by a form, and reading them. Resumable uploads are in
+`uploads`."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from typing import Annotated, Any
+
+from fastapi import Query, Request
+from starlette.responses import JSONResponse, Response
+
+from gateway.api.authentication import CasesActor, Services, Stored
+from gateway.api.cases.cases import Purpose
+from gateway.api.documents.document_schemas import Documents, File
+from gateway.api.routers import make_router
+from gateway.api.schemas import FILE, Code, Id, RequestKey
+from gateway.files.multipart import FileForm
+from gateway.rpc_methods import cases
+
+router = make_router("documents")
+
+DocumentCode = Annotated[
+    Code | None,
+    Query(
+        description="the document's code at the service item. You can also send it as a field of the form, before the"
+        " file"
+    ),
+]
+FORM: dict[str, Any] = {
+    "requestBody": {
+        "required": True,
+        "content": {
+            "multipart/form-data": {
+                "schema": {
+                    "type": "object",
+                    "required": ["file"],
+                    "properties": {
+                        "document": {
+                            "type": "string",
+                            "description": "only read if it comes before the file. Generated clients send it after the"
+                            " file: with them, put it into the address",
+                        },
+                        "file": {"type": "string", "format": "binary"},
+                    },
+                }
+            }
+        },
+    }
+}
+OFFICIAL_FIELDS: dict[str, Any] = {
+    "official_id": {"type": "string", "description": "for a department's own system: the official's staff number"},
+    "official_name": {"type": "string", "description": "for a department's own system: the official's name"},
+}
+FORM_OF_CASE = deepcopy(FORM)
+FORM_OF_CASE["requestBody"]["content"]["multipart/form-data"]["schema"]["properties"] |= OFFICIAL_FIELDS
+
+
+@router.get("/drafts/{draft:code}/documents", response_model=Documents)
+async def list_draft_documents(services: Services, actor: CasesActor, draft: Id) -> Response:
+    return JSONResponse(await services.by(actor).call(cases.list_documents, {"draft": draft}))
+
+
+@router.get("/cases/{number:code}/documents", response_model=Documents)
+async def list_case_documents(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
+    return JSONResponse(await services.by(actor).call(cases.list_documents, {"number": number}, purpose))
+
+
+@router.post("/drafts/{draft:code}/documents", status_code=201, response_model=File, openapi_extra=FORM)
+async def add_to_draft(
+    request: Request, services: Services, actor: CasesActor, files: Stored, draft: Id, document: DocumentCode = None
+) -> Response:
+    form = FileForm(request)
+    await form.begin()
+    return await _taken(request, form, actor, files, {"draft": draft}, document)
+
+
+@router.post("/cases/{number:code}/documents", status_code=201, response_model=File, openapi_extra=FORM_OF_CASE)
+async def add_to_case(
+    request: Request,
+    services: Services,
+    actor: CasesActor,
+    files: Stored,
+    number: str,
+    document: DocumentCode = None,
+    idempotency_key: RequestKey = None,
+) -> Response:
+    """Upload a file for a document of a case. Applicants hand in their documents.
+
+    A department's own system can hand in those that the item gets from a department (`source: department`), for the
+    cases that are assigned to it. It names its official by `official_id` and `official_name`.
+    """
+    form = FileForm(request)
+    await form.begin()
+    return await _taken(request, form, actor, files, {"number": number}, document, idempotency_key)
+
+
+@router.get("/joint-cases/{number:code}/documents", response_model=Documents)
+async def list_joint_documents(services: Services, actor: CasesActor, number: str) -> Response:
+    """List the documents of all parts of a joint case, for its applicant. Departments read those of their own part at
+    `/cases/{number}/documents`."""
+    return JSONResponse(await services.by(actor).call(cases.list_documents, {"joint": number}))
+
+
+@router.post("/joint-cases/{number:code}/documents", status_code=201, response_model=File, openapi_extra=FORM)
+async def add_to_joint_case(
+    request: Request, services: Services, actor: CasesActor, files: Stored, number: str, document: DocumentCode = None
+) -> Response:
+    """Upload a file for a document of a joint case. All parts that ask for this document get it, so it is uploaded only
+    once."""
+    form = FileForm(request)
+    await form.begin()
+    return await _taken(request, form, actor, files, {"joint": number}, document)
+
+
+async def _taken(
+    request: Request,
+    form: FileForm,
+    actor: CasesActor,
+    files: Stored,
+    target: dict[str, str],
+    document: str | None,
+    key: str | None = None,
+) -> Response:
+    code = document or str(form.fields.get("document", ""))
+    file = await files.take_form(request, form, actor, target, code, key=key)
+    return JSONResponse(file, 201, headers={"Location": f"/api/v1/documents/{file['id']}"})
+
+
+@router.get("/documents/{file:code}", response_class=Response, responses={200: {"content": {"*/*": FILE}}})
+async def read_document(
+    services: Services, actor: CasesActor, files: Stored, file: Id, purpose: Purpose = None
+) -> Response:
+    """Download a file. The answer is 409 until the file has been checked."""
+    return await files.give_out(await services.by(actor).call(cases.get_attachment, file, purpose))
+
+
+@router.delete("/documents/{file:code}", status_code=204)
+async def delete_document(services: Services, actor: CasesActor, file: Id) -> Response:
+    await services.by(actor).call(cases.delete_attachment, file)
+    return Response(status_code=204)

@@ -1,0 +1,1 @@
+"""API routes and schemas for service items and drafts."""

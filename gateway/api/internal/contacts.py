@@ -1,0 +1,110 @@
+"""Addresses of accounts for messages, for the platform's own programs."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from starlette.responses import JSONResponse, Response
+
+from gateway.api.authentication import ContactsActor, Services
+from gateway.api.internal.contact_schemas import (
+    CaseLettersQuestion,
+    ContactsQuestion,
+    GoneEndpoints,
+    LettersQuestion,
+    PhoneReply,
+    ReachedReport,
+    StaffQuestion,
+    StandingQuestion,
+    UnreachableMails,
+)
+from gateway.api.routers import make_router
+from gateway.rpc_methods import cases, identity, rating
+from gateway.usecases.rating_by_reply import Reply, rate
+
+router = make_router("contacts")
+
+
+@router.post("/contacts", response_model=dict[str, dict[str, str]])
+async def get_contacts(services: Services, actor: ContactsActor, question: ContactsQuestion) -> Response:
+    """Get the addresses to which messages for these accounts can be sent, such as email addresses and phone numbers.
+    Send the subjects of the accounts in the body: hundreds do not fit into a URL, and URLs are logged."""
+    return JSONResponse(await services.by(actor).call(identity.get_contacts, question.subjects))
+
+
+@router.post("/contacts/letters", response_model=dict[str, dict[str, str]])
+async def list_postal_addresses(services: Services, actor: ContactsActor, question: LettersQuestion) -> Response:
+    """Get the postal addresses for letters that an officer is printing now. Send the ids (subjects) of the accounts in
+    the body, as for `/contacts`."""
+    printer = question.printer.model_dump()
+    return JSONResponse(await services.by(actor).call(identity.list_postal_addresses, question.subjects, printer))
+
+
+@router.post("/contacts/endpoints/gone", status_code=204, response_class=Response)
+async def remove_gone_endpoints(services: Services, actor: ContactsActor, gone: GoneEndpoints) -> Response:
+    """Remove browsers from the notifications of their owners. Their push services have reported that they no longer
+    accept any."""
+    await services.by(actor).call(identity.remove_gone_endpoints, gone.endpoints)
+    return Response(status_code=204)
+
+
+@router.post("/contacts/cases", response_model=dict[str, dict[str, Any]])
+async def list_standing(services: Services, actor: ContactsActor, question: StandingQuestion) -> Response:
+    """Get what people have to do about cases, and by when, for a message that reminds them of it. Send the case numbers
+    in the body.
+
+    Staff are also reminded of messages that citizens wrote to their department. For these, `numbers` contains the ids
+    of the messages, which are not numeric.
+    """
+    numbers = [number for number in question.numbers if number.isdecimal()]
+    messages = [number for number in question.numbers if not number.isdecimal()]
+    found = await services.by(actor).call(cases.list_standing, numbers) if numbers else {}
+    if messages:
+        found |= await services.by(actor).call(rating.list_message_standing, messages)
+    return JSONResponse(found)
+
+
+@router.post("/contacts/cases/letters", response_model=dict[str, str])
+async def list_addresses_of_cases(services: Services, actor: ContactsActor, question: CaseLettersQuestion) -> Response:
+    """Get the postal addresses that belong to cases, for letters to applicants whose accounts have none."""
+    printer = question.printer.model_dump()
+    return JSONResponse(await services.by(actor).call(cases.list_postal_addresses, question.numbers, printer))
+
+
+@router.post("/contacts/cases/reached", status_code=204, response_class=Response)
+async def report_reached(services: Services, actor: ContactsActor, report: ReachedReport) -> Response:
+    """Report whether requests have reached the applicants, for 100 cases at most. A case does not lapse while its
+    request has not."""
+    results = ((True, report.reached), (False, report.unreached), (None, report.pending))
+    reached = {number: result for result, numbers in results for number in numbers}
+    await services.by(actor).call(cases.report_reached, reached)
+    return Response(status_code=204)
+
+
+@router.post("/contacts/unreachable", status_code=204)
+async def mark_unreachable(services: Services, actor: ContactsActor, said: UnreachableMails) -> Response:
+    """Report accounts whose email address does not exist, according to a mail server. Their owners are asked to check
+    it."""
+    mails = [{"subject": mail.subject, "written_at": mail.written_at} for mail in said.mails]
+    await services.by(actor).call(identity.mark_unreachable, mails)
+    return Response(status_code=204)
+
+
+@router.post("/contacts/replies", status_code=204, response_class=Response)
+async def take_reply(services: Services, _: ContactsActor, said: PhoneReply) -> Response:
+    """Pass on somebody's reply to a text message. If the reply is a digit, it rates the case to which this person was
+    invited last."""
+    await rate(services, Reply("sms", said.provider, said.phone, said.text, said.at))
+    return Response(status_code=204)
+
+
+@router.post("/contacts/staff", response_model=list[str])
+async def list_staff_of(services: Services, actor: ContactsActor, question: StaffQuestion) -> Response:
+    """Get the accounts of all staff with a role, in order to notify them. If you name a department, you only get its
+    staff. Staff who work for the department at a hall are only included for regions that this hall is competent for."""
+    staff = await services.by(actor).call(identity.list_staff_of, question.role, question.department)
+    is_of_region = question.region is not None or question.department is not None
+    if is_of_region and any(each["hall"] for each in staff):
+        halls = await services.by(actor).call(cases.list_halls_for, question.region or "")
+        staff = [each for each in staff if each["hall"] is None or each["hall"] in halls]
+    return JSONResponse([each["subject"] for each in staff])

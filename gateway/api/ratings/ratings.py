@@ -1,0 +1,89 @@
+"""The rating of a closed case, which can be given once, and the public figures."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import Query
+from pydantic import WithJsonSchema
+from starlette.responses import JSONResponse, Response
+
+from chassis.util import clock
+from contracts.errors import CaseNotClosed, NotFound
+from gateway.api.authentication import CasesActor, Services
+from gateway.api.ratings.encounter_schemas import ClosingRating, EncounterRatingGiving
+from gateway.api.ratings.encounters import NOT_KEPT, rate
+from gateway.api.ratings.rating_schemas import FollowedRating, Rating, RatingGiving, RatingStatistics
+from gateway.api.routers import make_router
+from gateway.api.schemas import Text
+from gateway.rpc_methods import cases, rating
+
+router = make_router("ratings")
+
+Filter = Annotated[Text | None, Query(max_length=64)]
+Month = Annotated[
+    Text | None, Query(max_length=10, description="a month, `2026-11`. Without it, you get the last twelve months")
+]
+
+_SHAPES = ("RatingGiving", "EncounterRatingGiving")
+ClosingRatingGiving = Annotated[
+    EncounterRatingGiving,
+    # `RatingGiving` allows nothing that `EncounterRatingGiving` does not allow. It is still listed, because programs
+    # whose client was generated from an earlier description use its name
+    WithJsonSchema({"anyOf": [{"$ref": f"#/components/schemas/{name}"} for name in _SHAPES]}),
+]
+
+_RELEASED = 2
+"""How many arguments `rating.get_statistics` accepted in the first release. During an upgrade, a service of that
+release may still answer, so later arguments are only sent if they have a value."""
+
+
+@router.post("/cases/{number:code}/rating", status_code=201, response_model=Rating | ClosingRating)
+async def rate_case(services: Services, actor: CasesActor, number: str, opinion: ClosingRatingGiving) -> Response:
+    """Rate the closing of a case. It takes the same members as the rating of an encounter."""
+    if opinion.model_fields_set <= RatingGiving.model_fields.keys():
+        # programs for the first release send only these members, and expect the answers of that release
+        case = await services.by(actor).call(cases.get_case, number)
+        given = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
+        return JSONResponse(given, status_code=201)
+    try:
+        given = await rate(services, actor, number, None, opinion)
+    except NotFound as missing:
+        if missing.args[:1] == ("encounter",):
+            raise CaseNotClosed(number) from missing
+        raise
+    # `rating` does not keep the number and the time of an anonymous rating, but answers at this address have always had
+    # them
+    known = {"number": number, "at": clock.now().isoformat().replace("+00:00", "Z")}
+    return JSONResponse(known | given, status_code=201, headers=NOT_KEPT)
+
+
+@router.get("/cases/{number:code}/rating", response_model=FollowedRating)
+async def get_rating(services: Services, actor: CasesActor, number: str) -> Response:
+    # whoever may not see the case may not see its rating
+    await services.by(actor).call(cases.get_case, number)
+    return JSONResponse(await services.by(actor).call(rating.get_rating, number))
+
+
+@router.get("/statistics/ratings", response_model=RatingStatistics)
+async def get_statistics(
+    services: Services,
+    item: Filter = None,
+    department: Filter = None,
+    region: Filter = None,
+    month: Month = None,
+    hall: Filter = None,
+    window: Filter = None,
+    channel: Filter = None,
+) -> Response:
+    """Get public figures about ratings.
+
+    `items` covers all ratings since the beginning, and only `item` and `department` filter it. `figures` covers one
+    month, or the last twelve months. `/figures/ratings.csv` has the same figures for spreadsheets. New ratings are
+    added at night, at least five at once.
+    """
+    asked = [item, department, region, month, hall, window, channel]
+    while len(asked) > _RELEASED and asked[-1] is None:
+        asked.pop()
+    figures = await services.call(rating.get_statistics, *asked)
+    return JSONResponse(figures, headers={"Cache-Control": "public, max-age=10"})

@@ -1,0 +1,133 @@
+"""The schemas of results."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Any, Literal
+
+from pydantic import BaseModel, Field
+
+from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
+from gateway.api.item_schemas import HallContact
+from gateway.api.schemas import Body, Code, LanguageText, Note
+
+
+class StatedField(BaseModel):
+    """Something that a result says: an answer of the applicant, or what the office has granted."""
+
+    name: str
+    title: LanguageText
+    value: str | int | bool
+    format: str | None = Field(description="the `format` of its JSON Schema")
+    labels: dict[str, LanguageText] = Field(description="the names of its choices")
+
+
+class _Result(BaseModel):
+    number: str = Field(description="the number of the document")
+    form: Literal["certificate", "decision"]
+    decision: Literal["approved", "refused"]
+    name: LanguageText
+    item_name: LanguageText
+    department: str = Field(description="the department that decided")
+    department_name: LanguageText = Field(description="the name of the authority in whose name it was issued")
+    issued_on: date
+    valid_until: date | None = Field(description="the last day on which it is valid; null if it does not expire")
+    has_validity: bool = Field(
+        default=True,
+        description="whether it states how long it is valid. A decision does not, nor a statement of a payment or an"
+        " entry in a register without a last day",
+    )
+    status: Literal["valid", "expired", "superseded", "revoked"]
+    ended_at: datetime | None
+
+
+class Certificate(_Result):
+    fields: list[StatedField] = Field(description="everything that the document says, in its order")
+    granted: dict[str, Any] = Field(
+        description="what the office has granted, as the item's `result.granted` describes it. A granted last day is"
+        " `valid_until`"
+    )
+    end_reason: str | None
+    result: str
+    case: str
+    item: str
+    item_version: int
+    paper: str = Field(
+        description="the code of this kind of document in the catalogue, as in `proofs` of an item's documents"
+    )
+    named: str | None = Field(description="the person whom it is about")
+    renewable_from: date | None = Field(description="the first day on which it can be renewed; null if it never can")
+    may_renew: bool
+    code: str = Field(
+        description="the verification code. Anybody who has it can verify the document. Empty if the code can no longer"
+        " be read"
+    )
+    reason: str | None = Field(default=None, description="the reason for the decision")
+
+
+class ToFetch(BaseModel):
+    """A result on paper that waits for its holder to collect it."""
+
+    case: str
+    name: LanguageText
+    item_name: LanguageText
+    named: str | None = Field(default=None, description="whom the result is about, such as one of several children")
+    halls: list[HallContact] = Field(description="where and when the holder can collect it")
+
+
+class CertificateList(BaseModel):
+    items: list[Certificate]
+    next: str | None
+    to_fetch: list[ToFetch] = Field(description="only on the first page of the list")
+
+
+class Download(BaseModel):
+    at: datetime
+    channel: str
+    actor: str
+    language: str
+    hall: str | None = None
+
+
+class ResultSeal(BaseModel):
+    state: Literal["sealed", "awaited", "on-request"] = Field(
+        description="`on-request` means that the first download lets the document be sealed"
+    )
+    media_type: str | None = Field(description="the type of the sealed document")
+    fault: str | None = Field(description="why the seal service refuses it; only for officers")
+
+
+class ResultDetails(Certificate):
+    seal: ResultSeal | None = Field(
+        description="the electronic seal of the issuer; null if there is no seal service, or the result has ended"
+    )
+    delivered_by: str | None
+    downloads: list[Download] = Field(description="the last fifty downloads, the newest first")
+    may_revoke: bool = Field(description="whether you may revoke it alone")
+    may_ask_to_revoke: bool = Field(description="whether you may revoke it if a colleague confirms this")
+    reasons: list[str] = Field(description="the reasons for which it may be revoked")
+    photo: str | None = Field(description="the id of the file with the photo on it")
+    rare_characters: str = Field(description="characters in the document that some fonts do not have")
+    unprinted: list[str] = Field(
+        description="characters that none of our fonts has. The document shows their numbers instead: `[U+31350]`"
+    )
+
+
+class Revocation(Body):
+    reason: Code = Field(examples=["error", "false-statement", "ground-gone", "at-request", "misused"])
+    note: Note
+    official: Official | None = Field(default=None, description=OFFICIAL)
+    confirmed_by: Official | None = Field(default=None, description=CONFIRMED_BY)
+
+
+class MadeDocument(BaseModel):
+    language: str
+    sha256: str
+
+
+class Verification(_Result):
+    # a type that is null alone stops the usual generators of clients
+    end_reason: str | None = Field(description="always null: the reason is only shown to callers with a token")
+    fields: list[StatedField] = Field(description="what everybody may know of the document, such as a licence's number")
+    holder: str | None = Field(description="the first character of the holder's name")
+    documents: list[MadeDocument] = Field(description="the digests of all PDFs that were made of it")

@@ -1,0 +1,121 @@
+"""Results of decisions: the document of a case, a citizen's certificates, and their verification without a token."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import Query, Request
+from starlette.responses import JSONResponse, Response
+
+from gateway.api import etags
+from gateway.api.authentication import CasesActor, Services
+from gateway.api.cases.cases import IfMatch, Purpose
+from gateway.api.cases.official_names import Colleague, is_for_official, named
+from gateway.api.results.result_schemas import CertificateList, ResultDetails, Revocation, Verification
+from gateway.api.routers import make_router
+from gateway.api.schemas import FILE, Cursor, Language, Limit, RequestKey
+from gateway.certificates.download import give_out, give_sealed, unprinted_in
+from gateway.i18n import preferred
+from gateway.rpc_methods import cases
+
+router = make_router("results")
+
+ResultLanguage = Annotated[
+    Language | None,
+    Query(alias="lang", description="the language of the document. Without it, `Accept-Language` decides"),
+]
+NOT_KEPT = {"Cache-Control": "no-store"}
+
+
+@router.get(
+    "/cases/{number:code}/result",
+    response_class=Response,
+    responses={200: {"content": {"application/pdf": FILE}, "description": "a PDF (PDF/A-2a, PDF/UA-1)"}},
+)
+async def download_result(
+    request: Request,
+    services: Services,
+    actor: CasesActor,
+    number: str,
+    lang: ResultLanguage = None,
+    purpose: Purpose = None,
+) -> Response:
+    """Download the certificate or decision as a PDF. In `zh-Hans` it bears the electronic seal of its issuer as soon as
+    there is one. Its holder can see who downloaded it, when, and through which
+    channel.
+
+    The answer is 404 for a case without a decision, and 409 for a result that was revoked or superseded, or whose photo
+    is damaged.
+    """
+    language = lang or preferred(request.headers.get("accept-language", ""))
+    base_url = request.app.state.settings.base_url
+    store = request.app.state.files.store
+    return await give_out(services, store, actor, number, language, base_url, purpose=purpose)
+
+
+@router.get(
+    "/cases/{number:code}/result/sealed",
+    response_class=Response,
+    responses={
+        200: {
+            "content": {"application/pdf": FILE, "application/ofd": FILE},
+            "description": "the document as the seal service has returned it, usually a signed PDF",
+        }
+    },
+)
+async def download_sealed_result(
+    request: Request, services: Services, actor: CasesActor, number: str, purpose: Purpose = None
+) -> Response:
+    """Download the certificate or decision with the electronic seal of its issuer. It is in Chinese, and its bytes are
+    always the same. Its holder can see who downloaded it.
+
+    The answer is 404 if there is no result, or if this city has no seal service. It is 409 for a result that was
+    revoked or superseded, and while the seal is on its way: try again some minutes later.
+    """
+    return await give_sealed(services, request.app.state.files.store, actor, number, purpose=purpose)
+
+
+@router.get("/cases/{number:code}/result/details", response_model=ResultDetails)
+async def get_result(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
+    """Get what the certificate or decision of a case says, its verification code, and who has downloaded it."""
+    result = await services.by(actor).call(cases.get_result, number, purpose)
+    return JSONResponse(result | {"unprinted": await unprinted_in(result)}, headers=NOT_KEPT)
+
+
+@router.post("/cases/{number:code}/result/revocation", status_code=204)
+async def revoke_result(
+    services: Services,
+    actor: Colleague,
+    number: str,
+    revocation: Revocation,
+    if_match: IfMatch = None,
+    idempotency_key: RequestKey = None,
+) -> Response:
+    """Revoke a result. Only for an officer of the department that decided. The verification then says that it was
+    revoked."""
+    said = (number, revocation.reason, revocation.note)
+    once: dict[str, Any] = {"versions": etags.named_in(if_match), "idempotency_key": idempotency_key}
+    if is_for_official(actor, revocation.official):
+        official, second = named(revocation.official), named(revocation.confirmed_by)
+        await services.by(actor).call(cases.revoke_result_for_official, *said, official, confirmed_by=second, **once)
+    else:
+        await services.by(actor).call(cases.revoke_result, *said, **once)
+    return Response(status_code=204)
+
+
+@router.get("/certificates", response_model=CertificateList)
+async def list_certificates(
+    services: Services, actor: CasesActor, cursor: Cursor = None, limit: Limit = 20
+) -> Response:
+    """List the caller's certificates, the newest first."""
+    return JSONResponse(await services.by(actor).call(cases.list_certificates, cursor, limit), headers=NOT_KEPT)
+
+
+@router.get("/verify/{code}", response_model=Verification)
+async def verify(services: Services, code: str) -> Response:
+    """Check whether a document is valid, by the code that is printed on it. Spaces and capitals make no difference. No
+    token is needed, and the answer has no personal data.
+
+    For a wrong code, the answer is always the same 404. After too many wrong codes from one address it is 429.
+    """
+    return JSONResponse(await services.call(cases.get_verification, code[:100]), headers=NOT_KEPT)

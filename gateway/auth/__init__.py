@@ -1,0 +1,1 @@
+"""Authentication: access tokens, session cookies and channels."""

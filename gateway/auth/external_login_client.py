@@ -1,0 +1,67 @@
+"""Asks the process `logout-identity` about upstreams, the external identity providers with which people sign in here.
+
+The process is called over HTTP, as services are while the broker is away. The secret for these calls is derived from a
+key that both processes have. If no upstream is set up, no call is made and no connection is opened.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Awaitable, Callable
+from functools import cached_property
+from typing import Any
+
+from chassis.runtime.rpc_over_http import secret_of
+from contracts.errors import NotFound, ServiceUnavailable
+from gateway.rpc.calls import Call, InternalError, result_of
+from gateway.rpc.http_fallback import Direct
+from gateway.settings import GatewaySettings
+
+log = logging.getLogger(__name__)
+
+PROCESS = "logout-identity"
+SECONDS = 7.5
+"""How long we wait. The process ends each question after seven seconds."""
+
+MOST = 1_000
+"""How many questions may wait at the same time. Whoever asks about an upstream that hangs must not hold up others."""
+
+AWAY = "away"
+
+
+class Upstreams:
+    def __init__(self, settings: GatewaySettings) -> None:
+        self._settings = settings
+
+    @cached_property
+    def _direct(self) -> Direct:
+        secret = secret_of(self._settings.cookie_key.get_secret_value())
+        return Direct({PROCESS: self._settings.upstreams_url.rstrip("/")}, secret, SECONDS, MOST)
+
+    async def ask(self, method: str, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        """Call a method of `logout-identity`, and return its answer. If there is none, return an `outcome` that says
+        why."""
+        try:
+            answer: dict[str, Any] = result_of(await self._direct.call(Call(PROCESS, method, args, kwargs)))
+        except NotFound:
+            return {"outcome": "closed"}
+        except (ServiceUnavailable, InternalError) as error:
+            log.error("the question %s about an upstream has no answer: %s", method, type(error).__name__)  # noqa: TRY400
+            return {"outcome": AWAY}
+        return answer
+
+    async def with_register(self, ask: Callable[[dict[str, Any]], Awaitable[dict[str, Any]]]) -> dict[str, Any]:
+        """Make a call of `identity` that may need the population register.
+
+        `ask` makes the call. If `identity` returns a question for the register, `logout-identity` gets the answer. Then
+        `ask` is called again with the question and the answer, and returns the result.
+        """
+        first = await ask({})
+        if "question" not in first:
+            return first
+        told = await self.ask("check_person", first["question"])
+        return await ask({"question": first["question"], "answer": told.get("answer")})
+
+    async def close(self) -> None:
+        if "_direct" in self.__dict__:
+            await self._direct.close()

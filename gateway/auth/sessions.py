@@ -1,0 +1,308 @@
+"""Cookies of the browser: what is in them, how they are set, and who is signed in.
+
+`onehall_session` is the browser session at identity, shared by every client (sign in once). `onehall_web` is the
+session of the web channel; its tokens stay at identity. `onehall_app`, `onehall_kiosk` and `onehall_hall` are the same
+for the app, the kiosk and a clerk. `onehall_visit` is a citizen's visit at the counter. `onehall_sign_in` proves for
+ten minutes that this browser itself has begun the sign-ins in its tabs. `onehall_kiosk_wait` holds the codes of a kiosk
+that waits for a phone, and `onehall_kiosk_code` a sign-in at a kiosk that waits for a code from a phone; both are
+encrypted.
+
+`onehall_upstream` says with which external login (upstream) the person has signed in, until they are signed out there,
+too.
+
+`onehall_code…` is a sign-in that waits for a code in place of the password, `onehall_pending…` one that waits for the
+second factor, and `onehall_ceremony…` one use of a passkey that the browser has begun. Each of these three has a cookie
+for each target page, so that several tabs can sign in at once.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from cryptography.exceptions import InvalidTag
+from fastapi import Request
+from starlette.responses import Response
+
+from chassis.crypto.encryption import cipher_of
+from contracts.actors import Actor
+from contracts.errors import NotFound, SessionEnded
+from gateway.auth.tokens import TokenRefused, Tokens
+from gateway.cache import TimedCache
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import identity
+from gateway.settings import GatewaySettings
+
+SESSION, WEB, SIGN_IN, LANGUAGE = "onehall_session", "onehall_web", "onehall_sign_in", "onehall_language"
+CHOSEN, CHOSEN_SECONDS = "onehall_chosen_language", 600
+"""The cookie with the language that somebody has chosen before signing in, and how many seconds it is kept. After the
+sign-in, the choice is saved for this person. The time is short, so that it is not saved for the next visitor."""
+TEXT_SIZE, TEXT_SIZE_SECONDS = "onehall_text_size", 365 * 24 * 3600
+CHOSEN_TEXT_SIZE = "onehall_chosen_text_size"
+"""The cookie with the text size that somebody has chosen before signing in. It is used like `CHOSEN`."""
+NEW_TEXT_SIZE = "onehall_new_text_size"
+"""The cookie with a text size that was chosen within the last half minute. Pages use it for as long as a process of the
+gateway may still remember the choice before (`FRESH_SECONDS`)."""
+KIOSK, KIOSK_WAIT, KIOSK_NAME = "onehall_kiosk", "onehall_kiosk_wait", "onehall_kiosk_name"
+KIOSK_CODE = "onehall_kiosk_code"
+CLERK, VISIT, APP = "onehall_hall", "onehall_visit", "onehall_app"
+MESSENGER = "onehall_messenger"
+"""The cookie with the visit of somebody who has brought the written authority of the person for whom the clerk acts
+now."""
+ACTING = "onehall_acting"
+"""The cookie with the id of the mandate by which the visitor acts for somebody. The id is no secret, since nobody else
+can use it."""
+UNREAD = "onehall_unread"
+"""The cookie with the number of cases and messages that had unread news when a page last asked for it
+(`gateway.web.unread_badge`)."""
+UPSTREAM_SESSION = "onehall_upstream"
+OF_A_SESSION = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, NEW_TEXT_SIZE)
+"""The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
+since nobody signs in there by password."""
+OF_A_KIOSK = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE)
+"""The cookies that are deleted when a session at a kiosk ends, so that the next person does not find them."""
+ACTED = "onehall_acted"
+"""The cookie with the time of the last press that has led to another page. It is deleted with this page
+(`gateway.web.double_submit_guard`)."""
+TOLD = "onehall_told"
+"""The cookie that names a session in which the person was already told that emails do not reach them."""
+PENDING, CEREMONY, CODE = "onehall_pending", "onehall_ceremony", "onehall_code"
+FRESH_SECONDS = 30
+SIGN_IN_SECONDS = 600
+DEVICE, DEVICE_SECONDS = "onehall_device", 400 * 24 * 3600
+PUSH, PUSH_SECONDS = "onehall_push", 400 * 24 * 3600
+"""The cookie with the id by which `identity` knows this browser for notifications, and how many seconds it is kept. It
+outlives the session, and a sign-out deletes it."""
+LANGUAGE_SECONDS = 365 * 24 * 3600
+_NONCE_BYTES = 12
+
+
+class Cookies:
+    """Reads and sets cookies. Over https their names begin with `__Host-`: browsers then accept them from this host
+    only, and over https only."""
+
+    def __init__(self, settings: GatewaySettings) -> None:
+        self._is_https = settings.is_https
+        self._prefix = "__Host-" if settings.is_https else ""
+
+    def read(self, request: Request, name: str) -> str | None:
+        return request.cookies.get(self._prefix + name)
+
+    def header(self, values: dict[str, str]) -> str:
+        """Return the header `Cookie` of a browser that has these cookies."""
+        return "; ".join(f"{self._prefix}{name}={value}" for name, value in values.items())
+
+    def set(self, response: Response, name: str, value: str, max_age: int | None = None) -> None:
+        response.set_cookie(
+            self._prefix + name, value, max_age=max_age, path="/", secure=self._is_https, httponly=True, samesite="lax"
+        )
+
+    def delete(self, response: Response, name: str) -> None:
+        response.delete_cookie(self._prefix + name, path="/", secure=self._is_https, httponly=True, samesite="lax")
+
+
+def leave(request: Request, response: Response) -> None:
+    """Delete all cookies that belong to a session from the browser."""
+    state = request.app.state
+    for name in OF_A_SESSION:
+        value = state.cookies.read(request, name)
+        if value is not None:
+            state.web_sessions.forget(value)
+            state.visits.forget(value)
+            state.cookies.delete(response, name)
+
+
+def for_target(name: str, target: str) -> str:
+    """Return the name of the cookie for a sign-in that leads to the page `target`. Each target has a cookie of its own,
+    so that several browser tabs can sign in at the same time."""
+    return name if target == "/" else f"{name}_{hashlib.sha256(target.encode()).hexdigest()[:16]}"
+
+
+class Seal:
+    """Encrypts data that a browser keeps for us, for example in a cookie or a hidden field. So nobody can read or
+    change it.
+
+    If there is an `other_key`, what was encrypted with it can be decrypted, too. So pages that are open during a change
+    of the key stay valid.
+    """
+
+    def __init__(self, key: str, randomness: Any, purpose: str = "sign-in", other_key: str | None = None) -> None:
+        self._ciphers = [cipher_of(each, f"onehall.gateway.{purpose}") for each in (key, other_key) if each]
+        self._randomness = randomness
+
+    def close(self, content: dict[str, Any]) -> str:
+        nonce = self._randomness(_NONCE_BYTES)
+        sealed = nonce + self._ciphers[0].encrypt(nonce, json.dumps(content).encode(), None)
+        return base64.urlsafe_b64encode(sealed).rstrip(b"=").decode()
+
+    def open(self, sealed: str | None) -> dict[str, Any] | None:
+        """Decrypt a text. Return its content, or `None` if this gateway has not encrypted it."""
+        for cipher in self._ciphers:
+            with suppress(ValueError, InvalidTag):
+                raw = base64.urlsafe_b64decode((sealed or "") + "=" * (-len(sealed or "") % 4))
+                content: dict[str, Any] = json.loads(cipher.decrypt(raw[:_NONCE_BYTES], raw[_NONCE_BYTES:], None))
+                return content
+        return None
+
+
+@dataclass(frozen=True, slots=True)
+class Visitor:
+    """The person who uses the pages. During a visit at the counter, `actor` is the citizen, for whom a clerk acts."""
+
+    secret: str
+    name: str
+    actor: Actor
+    locale: str | None
+    has_chosen_language: bool = True
+    unreachable: str | None = None
+    """The visitor's email address, masked, if emails to it come back. Otherwise `None`."""
+    age: int | None = None
+    """The visitor's age in years, if their ID number is confirmed."""
+    large_text: bool | None = None
+    """Whether the visitor wants larger text, or `None` if they have not chosen."""
+    username: str | None = None
+    """The name by which a member of staff signs in. Other people's is `None`."""
+    known: tuple[dict[str, Any], ...] = ()
+    """The people with whom the visitor has mandates or requests for one. `identity.mandate_requests` describes the
+    members."""
+
+    @property
+    def family(self) -> list[dict[str, Any]]:
+        """The people who ask to act for the visitor, those whom the visitor has asked, and those for whom the visitor
+        may act."""
+        return [each for each in self.known if each["kind"] != "helps"]
+
+    @property
+    def helpers(self) -> dict[str, str]:
+        """The names of the people who act or have acted for the visitor, by their ids."""
+        return {each["id"]: each["name"] for each in self.known if each["kind"] == "helps"}
+
+    @property
+    def account(self) -> str:
+        """An id of the account for scripts, which reveals nothing about it. If several people use one device, the app
+        keeps apart by this id what each of them has typed."""
+        return hashlib.sha256(f"onehall.device.{self.actor.subject}".encode()).hexdigest()[:32]
+
+
+@dataclass(frozen=True, slots=True)
+class Acting:
+    """The mandate under which the visitor acts for another person: this person's name, and the item or case that the
+    mandate is limited to, if any."""
+
+    mandate: str
+    name: str
+    actor: Actor
+    item: str | None
+    number: str | None
+    item_name: dict[str, str] | None = None
+
+
+class WebSessions:
+    """Finds out who is signed in, by the secret in the browser's cookie. `identity` keeps the sessions, and is asked
+    for each at most every half minute. It then also refreshes the access token.
+
+    A session ends some time after its person last did something. `of_open_pages` is for requests that an open page
+    makes by itself: they do not prolong the session. It has its own cache, so that a click is never answered from it.
+    """
+
+    def __init__(self, rpc: Rpc, tokens: Tokens, *, is_idle: bool = False) -> None:
+        self._rpc = rpc
+        self._tokens = tokens
+        self._how: dict[str, Any] = {"is_idle": True} if is_idle else {}
+        self.of_open_pages = self if is_idle else WebSessions(rpc, tokens, is_idle=True)
+        self._sessions: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 10_000)
+        self._acting: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 10_000)
+
+    async def visitor(self, secret: str, client: str = "web") -> Visitor | None:
+        """Return the person whose session has this secret. Return `None` if the session has ended, or belongs to
+        another channel."""
+        try:
+            return await self._visitor(secret, client)
+        except TokenRefused:
+            # the cached token has expired, so identity has to refresh it
+            self._sessions.forget(secret)
+        except SessionEnded:
+            return None
+        try:
+            return await self._visitor(secret, client)
+        except (TokenRefused, SessionEnded):
+            return None
+
+    async def _visitor(self, secret: str, client: str) -> Visitor:
+        session = await self._sessions.get(
+            secret, lambda: self._rpc.call(identity.get_web_session, secret, **self._how)
+        )
+        if session["client"] != client:
+            raise SessionEnded
+        actor = await self._tokens.actor_of(session["access_token"])
+        about = (session["name"], actor, session["locale"], session["language_chosen"])
+        # during an upgrade, an older identity does not send these
+        more = (session.get("unreachable"), session.get("age"), session.get("large_text"), session.get("username"))
+        return Visitor(secret, *about, *more, known=tuple(session.get("family", ())))
+
+    async def acting(self, secret: str, mandate: str) -> Acting:
+        """Return for whom the visitor acts by this mandate. `identity` is asked at most every half minute. Raise
+        `NotFound` if the mandate has ended."""
+        key = (secret, mandate)
+        found = await self._acting.get(key, lambda: self._rpc.call(identity.get_acting, secret, mandate, **self._how))
+        try:
+            actor = await self._tokens.actor_of(found["access_token"])
+        except TokenRefused:
+            self._acting.forget(key)
+            raise NotFound("mandate") from None
+        return Acting(mandate, found["name"], actor, found["item"], found["number"])
+
+    async def begin(self, client: str, tokens: dict[str, Any], previous: str | None) -> str:
+        """Begin a session for a person who has just signed in, and return its secret. If the browser had a session
+        before, that one ends."""
+        secret: str = await self._rpc.call(identity.save_web_session, client, tokens, previous)
+        if previous:
+            self._sessions.forget(previous)
+        return secret
+
+    async def end(self, secret: str) -> None:
+        self.forget(secret)
+        await self._rpc.call(identity.end_web_session, secret)
+        # an open page may have put the session back into the cache during the call
+        self.forget(secret)
+
+    def forget(self, secret: str) -> None:
+        """Drop the session from the cache, so that the next request asks `identity` for it."""
+        self._sessions.forget(secret)
+        self.of_open_pages._sessions.forget(secret)
+
+    def forget_of(self, subject: str) -> None:
+        """Drop all sessions of this person from the cache. Other processes of the gateway ask `identity` again within
+        half a minute."""
+        self._sessions.forget_where(lambda session: session["subject"] == subject)
+
+
+class Visits:
+    """Finds out which citizen is at the counter, by the secret of the visit in the clerk's browser. `identity` is asked
+    for the visit's access token every half minute, since the token soon expires."""
+
+    def __init__(self, rpc: Rpc, tokens: Tokens) -> None:
+        self._rpc = rpc
+        self._tokens = tokens
+        self._visits: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 10_000)
+
+    async def visitor(self, secret: str) -> Visitor | None:
+        """Return the citizen whose visit this is, or `None` if the visit is over."""
+        try:
+            visit = await self._visits.get(secret, lambda: self._rpc.call(identity.get_visit, secret))
+            actor = await self._tokens.actor_of(visit["access_token"])
+        except (SessionEnded, TokenRefused):
+            self._visits.forget(secret)
+            return None
+        return Visitor(secret, visit["name"], actor, None, known=tuple(visit.get("family", ())))
+
+    def forget(self, secret: str) -> None:
+        self._visits.forget(secret)
+
+    async def end(self, secret: str) -> None:
+        self._visits.forget(secret)
+        await self._rpc.call(identity.end_visit, secret)

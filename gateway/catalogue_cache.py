@@ -1,0 +1,73 @@
+"""Caches the catalogue of service items for the API and the pages.
+
+`cases` is asked for an item at most once a second, however many people read it. So a newly published version appears
+here about a second later than in `cases`.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from gateway.cache import TimedCache
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases
+
+FRESH_SECONDS = 1
+
+
+@dataclass(frozen=True, slots=True)
+class ItemSearch:
+    """The filters for a search in the catalogue. `None` means that this filter is not used.
+
+    With several departments or kinds, an item needs only one of them. `facets` asks for the number of items of each
+    department, kind and so on. `theme` is a life event or a theme. `channel` keeps only the items that can be filed
+    there.
+    """
+
+    q: str | None = None
+    department: str | tuple[str, ...] | None = None
+    kind: str | tuple[str, ...] | None = None
+    audience: str | None = None
+    online: bool | None = None
+    cursor: str | None = None
+    limit: int = 20
+    facets: bool = False
+    theme: str | None = None
+    channel: str | None = None
+
+
+class Items:
+    def __init__(self, rpc: Rpc, clock: Callable[[], float] = time.monotonic) -> None:
+        self._rpc = rpc
+        self._items: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 1_000, clock)
+        self._lists: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 500, clock)
+        self._guides: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 1, clock)
+        self._offered: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 4, clock)
+
+    async def get(self, code: str, version: int | None = None) -> dict[str, Any]:
+        """Return the published version of an item, or the earlier one that `version` names."""
+        if version is None:
+            return await self._items.get(code, lambda: self._rpc.call(cases.get_item, code))
+        return await self._items.get(f"{code} {version}", lambda: self._rpc.call(cases.get_item, code, version))
+
+    def forget(self, code: str) -> None:
+        """Drop an item from the cache, since there is a newer version of it."""
+        self._items.forget(code)
+
+    async def search(self, search: ItemSearch) -> dict[str, Any]:
+        asked = (search.q, search.department, search.kind, search.cursor, search.limit)
+        of_some = [search.theme, search.channel] if search.channel else [search.theme] if search.theme else []
+        narrowed: tuple[Any, ...] = (search.audience, search.online, search.facets, *of_some)
+        return await self._lists.get(search, lambda: self._rpc.call(cases.list_items, *asked, *narrowed))
+
+    async def guide(self) -> dict[str, Any]:
+        """Return what the home page shows everybody: life events and themes with their items, and the items that are
+        filed most."""
+        return await self._guides.get(None, lambda: self._rpc.call(cases.get_guide))
+
+    async def offered_at(self, channel: str) -> dict[str, Any]:
+        """Return the items that can be filed at a channel, the most filed first, and their themes."""
+        return await self._offered.get(channel, lambda: self._rpc.call(cases.get_offered_at, channel))

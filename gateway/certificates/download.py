@@ -1,0 +1,226 @@
+"""Gives people the document of a result as a PDF. The PDF is made here from the data that `cases` has, unless the file
+store has one with the issuer's electronic seal. `cases` keeps its digest."""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+import math
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Final
+
+from starlette.responses import Response
+
+from chassis.util.poll_intervals import scaled
+from contracts.actors import Actor
+from contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
+from gateway.certificates import pdf, photos
+from gateway.certificates.texts import answer_in_words, said
+from gateway.files.download_names import attachment, name_with
+from gateway.files.errors import FileRefused
+from gateway.files.images import pdf_page_images
+from gateway.files.images.certificate_photo import tell_of_damage
+from gateway.files.store import FileStore, in_thread, store_answers
+from gateway.files.upload_streaming import part_with
+from gateway.http.head_requests import is_head, only_headers
+from gateway.i18n import CATALOGUES, Catalogue
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases
+
+HEADERS: Final = {
+    "Content-Security-Policy": "default-src 'none'; sandbox",
+    "X-Content-Type-Options": "nosniff",
+    "Cross-Origin-Resource-Policy": "same-origin",
+    "Cache-Control": "no-store",
+}
+SEALED_LANGUAGE: Final = "zh-Hans"
+"""The language of the document that bears the issuer's seal. Documents in other languages are translations of it."""
+SEAL_WAIT_SECONDS: Final = 12.0
+"""How long a printout waits for its seal. The process that asks for seals polls for work every five seconds."""
+SEAL_POLL_SECONDS: Final = 2.0
+
+_PDF: Final = "application/pdf"
+_RECEIPT: Final = Path(__file__).parent / "receipt.typ"
+_printer: Final = ThreadPoolExecutor(1, thread_name_prefix="documents")
+"""The thread in which PDFs are made. There is only one, since the compiler makes one document at a time. Documents wait
+here, and not in the threads that files or calls of services need."""
+
+
+@dataclass(frozen=True, slots=True)
+class Printout:
+    """The pages of a document as pictures, and its language."""
+
+    sheets: list[bytes]
+    language: str
+
+
+class SealMissing(Exception):
+    """A document cannot be printed with its seal: that has not come yet, or its file `is_unprintable` (OFD)."""
+
+    def __init__(self, *, is_unprintable: bool) -> None:
+        super().__init__()
+        self.is_unprintable = is_unprintable
+
+
+async def unprinted_in(result: dict[str, Any]) -> list[str]:
+    """Return the characters of a result (as `cases.get_result` returns it) that no font has. Its document shows their
+    numbers instead."""
+    rare = result["rare_characters"]
+    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.unprinted, rare) if rare else []
+
+
+async def make(said: dict[str, Any], template: Path) -> bytes:
+    """Return the PDF that a template makes from the data. Nothing is recorded, so use `give_out` for the document of a
+    result."""
+    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.make, said, template)
+
+
+async def print_receipt(data: dict[str, Any]) -> list[bytes]:
+    """Return the pages of an application's receipt as pictures. `receipt.typ` is the template, and explains what `data`
+    needs."""
+    loop = asyncio.get_running_loop()
+    return (await loop.run_in_executor(_printer, pdf.make_sheets, data, _RECEIPT))[1]
+
+
+async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | None:
+    """Return the photo on a certificate. Raise `ActionNotAllowed` with `DAMAGED_PHOTO` if it cannot be printed."""
+    file = printed.get("photo")
+    if not file:
+        return None
+    try:
+        return await photos.as_svg(store, file)
+    except FileRefused as error:
+        await tell_of_damage(rpc, file["id"], error)
+        raise ActionNotAllowed("download_result", DAMAGED_PHOTO) from error
+
+
+async def draw_up(rpc: Rpc, store: FileStore, printed: dict[str, Any], language: str, base_url: str) -> bytes:
+    """Return the PDF of a result in this language. `printed` is the answer of `cases.download_result`. Raise
+    `ActionNotAllowed` if its photo is damaged."""
+    data = said(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
+    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.make, data)
+
+
+async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
+    """Return the sealed PDF of a result, or None if there is none in this language."""
+    sealed = printed.get("sealed")
+    if not sealed or sealed["media_type"] != _PDF:
+        return None
+    with store_answers():
+        return await in_thread(store.read, sealed["id"], part_with(sealed["sha256"]))
+
+
+async def _with_seal(rpc: Rpc, actor: Actor, number: str, printed: dict[str, Any]) -> dict[str, Any]:
+    """Return `printed` with its sealed document, if that comes within `SEAL_WAIT_SECONDS`. `cases.download_result` has
+    requested it already."""
+    if not printed.get("has_seal") or printed.get("sealed"):
+        return printed
+    # a shorter interval for tests is no reason to give up earlier
+    for _ in range(math.ceil(SEAL_WAIT_SECONDS / scaled(SEAL_POLL_SECONDS))):
+        await asyncio.sleep(scaled(SEAL_POLL_SECONDS))
+        try:
+            found = await rpc.by(actor).call(cases.download_sealed_result, number, None)
+        except ActionNotAllowed as error:
+            if UNSEALED not in error.args:
+                raise
+        else:
+            return printed | {"sealed": found["sealed"]}
+    return printed
+
+
+async def print_out(
+    rpc: Rpc, store: FileStore, actor: Actor, number: str, language: str, base_url: str, *, needs_seal: bool = True
+) -> Printout:
+    """Return the pages of a result's document as pictures, which a kiosk prints. This is recorded as a download of the
+    result, as with `give_out`, and raises the same errors.
+
+    With a seal service, the sealed document is printed, whatever the `language` is. If it does not come in time, raise
+    `SealMissing`. Without `needs_seal`, print a copy instead, which says that it has no seal.
+    """
+    printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, SEALED_LANGUAGE, None)
+    if needs_seal:
+        printed = await _with_seal(rpc, actor, number, printed)
+    sealed = await _sealed(store, printed)
+    if sealed is not None:
+        language, document, sheets = SEALED_LANGUAGE, sealed, await pdf_page_images.sheets(sealed)
+    elif needs_seal and printed.get("has_seal"):
+        raise SealMissing(is_unprintable=bool(printed.get("sealed")) and printed["sealed"]["media_type"] != _PDF)
+    else:
+        say = CATALOGUES[language]
+        data = said(printed, say, base_url, await _photo(rpc, store, printed))
+        if printed.get("has_seal"):
+            data["lines"].append(say("result.copy-without-seal"))
+        document, sheets = await asyncio.get_running_loop().run_in_executor(_printer, pdf.make_sheets, data)
+    digest = hashlib.sha256(document).hexdigest()
+    await rpc.by(actor).call(cases.note_result_download, number, language, digest, printed["result"])
+    return Printout(sheets, language)
+
+
+async def give_out(
+    rpc: Rpc,
+    store: FileStore,
+    actor: Actor,
+    number: str,
+    language: str,
+    base_url: str,
+    *,
+    purpose: str | None = None,
+) -> Response:
+    """Return the answer with which a browser downloads the PDF of a result in this language. The download is recorded.
+    Raise the errors of `cases.download_result`, and `ActionNotAllowed` if the photo is damaged."""
+    if is_head():
+        # a HEAD only checks the access: a download would count as handing over the result
+        await rpc.by(actor).call(cases.get_result, number, purpose)
+        return only_headers(media_type=_PDF, headers=HEADERS)
+    printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, language, purpose)
+    if actor.channel == "hall" and language == SEALED_LANGUAGE:
+        # a clerk prints it for somebody who stands at the counter, and who will not download it again
+        printed = await _with_seal(rpc, actor, number, printed)
+    document = await _sealed(store, printed) or await draw_up(rpc, store, printed, language, base_url)
+    return await _given(rpc, actor, number, language, printed, document, _PDF)
+
+
+async def give_sealed(rpc: Rpc, store: FileStore, actor: Actor, number: str, *, purpose: str | None = None) -> Response:
+    """Return the answer with which somebody downloads the sealed document of a result, in the format in which the seal
+    service has returned it. Raise the errors of `cases.download_sealed_result`."""
+    if is_head():
+        await rpc.by(actor).call(cases.get_result, number, purpose)
+        return only_headers(headers=HEADERS)
+    found: dict[str, Any] = await rpc.by(actor).call(cases.download_sealed_result, number, purpose)
+    sealed = found["sealed"]
+    with store_answers():
+        document = await in_thread(store.require, sealed["id"], part_with(sealed["sha256"]))
+    return await _given(rpc, actor, number, SEALED_LANGUAGE, found, document, sealed["media_type"])
+
+
+async def _given(
+    rpc: Rpc, actor: Actor, number: str, language: str, result: dict[str, Any], document: bytes, media_type: str
+) -> Response:
+    """Record a download, and return the answer with the document. It is recorded only now, since making the document
+    may fail."""
+    digest = hashlib.sha256(document).hexdigest()
+    await rpc.by(actor).call(cases.note_result_download, number, language, digest, result["result"])
+    ending = media_type.rpartition("/")[2]
+    # old programs get the name that they have always got
+    saved = attachment(file_name(result, CATALOGUES[language], ending), f"{result['number']}-{language}.{ending}")
+    headers = {"Content-Disposition": saved, "ETag": f'"{digest}"'}
+    return Response(document, media_type=media_type, headers=HEADERS | headers)
+
+
+def file_name(result: dict[str, Any], say: Catalogue, ending: str) -> str:
+    """Return the file name for a result's document. It says what the document is, and whom it is about. In the
+    catalogue, the first field of a result names this person."""
+    if "name" not in result:
+        # during an upgrade, the former release of `cases` does not say it for sealed documents
+        return f"{result['number']}.{ending}"
+    about = [say.pick(result["item_name"])] if result["form"] == "decision" else []
+    whom = [answer_in_words(field, say) for field in result["fields"][:1]]
+    return name_with(say.pick(result["name"]), *about, *whom, ending=ending)
+
+
+def why_unmade(error: ActionNotAllowed) -> str:
+    """Return the name of the text that tells people why they cannot get the document of a result."""
+    texts = {DAMAGED_PHOTO: "result.damaged-photo", UNSEALED: "result.unsealed"}
+    return next((text for reason, text in texts.items() if reason in error.args), "result.no-more")

@@ -1,8 +1,0 @@
-"""The fonts of documents. `gateway.certificates.fonts.build` fetches them."""
-
-from __future__ import annotations
-
-from pathlib import Path
-from typing import Final
-
-FONTS: Final = Path(__file__).parent / "build"

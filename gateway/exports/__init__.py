@@ -1,0 +1,1 @@
+"""CSV, Excel and PDF exports."""

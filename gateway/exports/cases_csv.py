@@ -1,0 +1,65 @@
+"""Writes a list of cases for spreadsheets (CSV, RFC 4180), page by page: the whole list is never in memory."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from datetime import datetime
+from typing import Any, Final
+from zoneinfo import ZoneInfo
+
+from contracts.actors import Actor
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
+from gateway.i18n import Catalogue
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases
+
+COLUMNS: Final = (
+    *("number", "item", "item_name", "department", "handled_by", "region", "kind", "channel", "status", "decision"),
+    *("submitted_at", "updated_at", "due", "due_on", "statutory_due_on", "answer_by"),
+)
+_TIMES: Final = ("submitted_at", "updated_at")
+
+
+async def written(
+    rpc: Rpc,
+    actor: Actor,
+    asked: Mapping[str, Any],
+    say: Catalogue,
+    zone: ZoneInfo,
+    begin: str | None,
+    end: str | None,
+) -> AsyncIterator[bytes]:
+    """Yield the list of cases as lines of a CSV file, from the cursor `begin` to the cursor `end`. Without `end`,
+    continue to the end of the list.
+
+    If the call of a service fails, the download breaks off, so that nobody takes a part for the whole list.
+    """
+    yield (BYTE_ORDER_MARK + lines([COLUMNS])).encode()
+    async for rows in read(rpc, actor, asked, begin, end):
+        yield lines([cells(row, say, zone) for row in rows]).encode()
+
+
+async def read(
+    rpc: Rpc, actor: Actor, asked: Mapping[str, Any], begin: str | None, end: str | None
+) -> AsyncIterator[list[dict[str, Any]]]:
+    """Yield the pages of the list from the cursor `begin` to the cursor `end`, or to the end of the list."""
+    cursor, is_over = begin, False
+    while not is_over:
+        page = await rpc.by(actor).call(cases.list_case_rows, dict(asked), cursor, end)
+        yield page["items"]
+        cursor, is_over = page["next"], page["next"] is None
+
+
+def cells(row: Mapping[str, Any], say: Catalogue, zone: ZoneInfo) -> list[str]:
+    """Return the cells of a row. The case number begins with a tab, so that a spreadsheet reads it as text: as a
+    number, the last of its 18 digits would be rounded away."""
+    values = {name: row.get(name) for name in COLUMNS} | {"item_name": say.pick(row.get("item_name"))}
+    values |= {name: _local(str(values[name]), zone) for name in _TIMES if values[name]}
+    return ["\t" + str(values.pop("number")), *(harmless(value) for value in values.values())]
+
+
+def _local(iso: str, zone: ZoneInfo) -> str:
+    """Return a time in the region's time zone, in the one format that every spreadsheet reads as a time. Spreadsheets
+    know no time zones: in UTC, a case that was filed before eight in the morning would have the date of the day
+    before."""
+    return datetime.fromisoformat(iso).astimezone(zone).strftime("%Y-%m-%d %H:%M:%S")

@@ -1,0 +1,95 @@
+"""Makes an Excel workbook of a list of cases, in the words that staff read on the pages."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any, Final
+from zoneinfo import ZoneInfo
+
+from contracts.actors import Actor
+from gateway.exports import cases_csv
+from gateway.files.xlsx.workbooks import Row, long_workbook
+from gateway.i18n import Catalogue
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases
+
+COLUMNS: Final = (
+    *("number", "item", "status", "submitted", "decided", "due", "due-on", "statutory-due-on", "answer-by"),
+    *("department", "handled-by", "region", "channel", "kind", "updated", "item-code"),
+)
+
+
+async def written(
+    rpc: Rpc,
+    actor: Actor,
+    asked: Mapping[str, Any],
+    say: Catalogue,
+    zone: ZoneInfo,
+    begin: str | None,
+    end: str | None,
+) -> AsyncIterator[bytes]:
+    """Yield the workbook, from the cursor `begin` to the cursor `end`, or to the end of the list.
+
+    It is yielded in one piece. This is still an iterator, so that cancelling the download also stops the work on the
+    workbook.
+    """
+    names = _Names(rpc, say)
+
+    async def parts() -> AsyncIterator[list[Row]]:
+        async for rows in cases_csv.read(rpc, actor, asked, begin, end):
+            await names.add(rows)
+            yield [cells(row, names, zone) for row in rows]
+
+    yield await long_workbook([say(f"case-column.{name}") for name in COLUMNS], parts())
+
+
+@dataclass(frozen=True, slots=True)
+class _Names:
+    """The names of the departments and regions in the list. Its rows have only their codes."""
+
+    rpc: Rpc
+    say: Catalogue
+    departments: dict[str, str] = field(default_factory=dict)
+    regions: dict[str, str] = field(default_factory=dict)
+
+    async def add(self, rows: Sequence[Mapping[str, Any]]) -> None:
+        """Get the names that a page needs and no earlier page has needed."""
+        departments = {row[name] for row in rows for name in ("department", "handled_by")} - self.departments.keys()
+        regions = {row["region"] for row in rows} - self.regions.keys()
+        if departments or regions:
+            found = await self.rpc.call(cases.get_names, sorted(departments), sorted(regions))
+            self.departments.update({code: self.say.pick(found["departments"].get(code, code)) for code in departments})
+            self.regions.update({code: self.say.pick(found["regions"].get(code, code)) for code in regions})
+
+
+def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
+    """Return the cells of a case, in the order of `COLUMNS`."""
+    say = names.say
+    # during an upgrade, an older service does not have this time
+    decided = _local(row.get("decided_at"), zone)
+    return [
+        row["number"],
+        say.pick(row["item_name"]),
+        say.office_word("status", row["decision"] or row["status"]),
+        _local(row["submitted_at"], zone),
+        decided and decided.date(),
+        say.word("due-filter", row["due"]),
+        *(_day(row[name]) for name in ("due_on", "statutory_due_on", "answer_by")),
+        names.departments[row["department"]],
+        names.departments[row["handled_by"]],
+        names.regions[row["region"]],
+        say.word("channel", row["channel"]),
+        say.word("kind", row["kind"]),
+        _local(row["updated_at"], zone),
+        row["item"],
+    ]
+
+
+def _local(iso: str | None, zone: ZoneInfo) -> datetime | None:
+    return datetime.fromisoformat(iso).astimezone(zone) if iso else None
+
+
+def _day(iso: str | None) -> date | None:
+    return date.fromisoformat(iso) if iso else None

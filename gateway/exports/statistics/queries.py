@@ -1,0 +1,70 @@
+"""Gets public figures, and the names of the departments, items and so on in them. This takes two calls."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from gateway.i18n import Catalogue
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases, rating
+
+LISTS: Final[Mapping[str, str]] = {
+    "months": "month",
+    "departments": "department",
+    "regions": "region",
+    "items": "item",
+    "halls": "hall",
+    "channels": "channel",
+}
+"""The names of the lists of figures. Each is mapped to the member of its rows that says what the row is about, such as
+`department`."""
+# in the order of the arguments of `cases.get_names`
+_NAMED: Final = ("departments", "regions", "items", "halls")
+
+
+@dataclass(frozen=True, slots=True)
+class Figures:
+    """Public figures about ratings, with the names of the departments, items and so on in them.
+
+    `counted` is the answer of `rating.get_figures`. `names` has the name of each code, for each of the `LISTS`.
+    """
+
+    counted: dict[str, Any]
+    names: dict[str, dict[str, dict[str, str]]]
+
+    def name(self, kind: str, code: str, say: Catalogue) -> str:
+        """Return the name of a department, item and so on, or of a month. `kind` is the one of `LISTS` that contains
+        the `code`."""
+        if kind == "months":
+            return say.month(code)
+        if kind in self.names and code in self.names[kind]:
+            return say.pick(self.names[kind][code])
+        return say.word(LISTS[kind], code)
+
+    def count(self, value: int | None, say: Catalogue) -> str:
+        if value is None:
+            return say("public-figures.fewer", count=self.counted["smallest_count"])
+        return f"{value:,}"
+
+
+async def load(rpc: Rpc, asked: Mapping[str, str]) -> Figures:
+    """Get the public figures, and the names of everything in them. `asked` may have the filters `department`, `region`
+    and `month`. If a filter is invalid, `counted["faults"]` says so."""
+    counted = await rpc.call(rating.get_figures, *(asked.get(name) for name in ("department", "region", "month")))
+    codes = {kind: {row[LISTS[kind]] for row in counted[kind]} for kind in _NAMED}
+    for kind in ("departments", "regions"):
+        codes[kind].update(counted["known"][kind])
+    names = await rpc.call(cases.get_names, *(sorted(codes[kind]) for kind in _NAMED))
+    return Figures(counted, names)
+
+
+def share(row: Mapping[str, Any], name: str, say: Catalogue) -> str:
+    """Return a share in percent, with up to four digits."""
+    if row[name] is None:
+        return "–"
+    # with a space at which no line breaks
+    percent = f"{row[name] * 100:.4g}\N{NO-BREAK SPACE}%"
+    bound = row["bounds"].get(name)
+    return say(f"public-figures.{bound}", share=percent) if bound else percent

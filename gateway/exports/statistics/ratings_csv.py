@@ -1,0 +1,50 @@
+"""The figures as a file for spreadsheets: one row for each month, department, region, item, hall and channel."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
+from gateway.exports.statistics.queries import LISTS, Figures
+from gateway.i18n import Catalogue
+
+SCORES: Final = ("5", "4", "3", "2", "1")
+SHARES: Final = (*("good_rate", "response_rate", "answered_rate", "settled_rate", "in_time_rate", "satisfied_rate"),)
+COLUMNS: Final = (
+    *("from", "until", "by", "code", "name", "rank", "rated"),
+    *(f"score_{score}" for score in SCORES),
+    *("bad", *SHARES, "by_default"),
+)
+_SIGNS: Final = {"at_least": ">=", "at_most": "<="}
+
+
+def written(figures: Figures, say: Catalogue) -> bytes:
+    """Return the figures as a CSV file. Its first row has the names of the columns, and the second one the totals."""
+    counted = figures.counted
+    rows = [_cells(figures, counted["total"], "total", "", "")]
+    for kind, member in LISTS.items():
+        rows += [
+            _cells(figures, row, member, row[member], figures.name(kind, row[member], say)) for row in counted[kind]
+        ]
+    return (BYTE_ORDER_MARK + lines([COLUMNS, *rows])).encode()
+
+
+def _cells(figures: Figures, row: Mapping[str, Any], by: str, code: str, name: str) -> list[str]:
+    smallest = figures.counted["smallest_count"]
+    counts = [row["rated"], *(row["scores"][score] for score in SCORES), row["bad"]]
+
+    def counted(count: int | None) -> str:
+        return f"<{smallest}" if count is None else str(count)
+
+    return [
+        *map(harmless, (figures.counted["from"], figures.counted["until"], by, code, name, row.get("rank"))),
+        *map(counted, counts),
+        *(_share(row, each) for each in SHARES),
+        # during an upgrade, an older service does not have this count
+        counted(row["by_default"]) if "by_default" in row else "",
+    ]
+
+
+def _share(row: Mapping[str, Any], name: str) -> str:
+    return "" if row[name] is None else f"{_SIGNS.get(row['bounds'].get(name), '')}{row[name]}"

@@ -1,0 +1,1 @@
+"""Uploaded pictures: conversion, metadata removal, thumbnails and previews."""

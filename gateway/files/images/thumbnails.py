@@ -1,0 +1,46 @@
+"""Small pictures of files, by which people recognise them.
+
+The file is untrusted, so this runs in a process of its own (`apart`).
+"""
+
+from __future__ import annotations
+
+import io
+from typing import IO, Any, Final
+
+from PIL import Image
+
+from contracts.files import MEDIA_TYPES, PDF, PICTURES
+from gateway.files import sandbox_runner
+from gateway.files.images.colour_conversion import as_seen
+from gateway.files.pdf.rendering import drawn
+from gateway.files.store import FileStore, store_answers
+
+SIDE: Final = 320
+"""The length of a small picture's longer side in pixels. This is twice the length on the page, since phones have
+high-resolution screens."""
+SHOWN: Final = (*(MEDIA_TYPES[kind] for kind in PICTURES), MEDIA_TYPES[PDF])
+_QUALITY: Final = 75
+
+
+def reduced(file: IO[bytes], side: int) -> bytes:
+    """Return a smaller JPEG of a picture. Its longer side has `side` pixels."""
+    with Image.open(file, formats=("JPEG", "PNG")) as picture:
+        # decode a JPEG at a smaller scale, which takes a fraction of the time
+        picture.draft("RGB", (side * 2, side * 2))
+        small = as_seen(picture).convert("RGB")
+    small.thumbnail((side, side))
+    made = io.BytesIO()
+    small.save(made, "JPEG", quality=_QUALITY)
+    return made.getvalue()
+
+
+async def thumbnail(store: FileStore, file: dict[str, Any]) -> bytes | None:
+    """Return the small picture of a file, or of its first page. `file` is the answer of `cases.get_attachment`.
+
+    Raise `FileRefused`.
+    """
+    parts = [(name, length) for name, length in file["parts"]]
+    task, arguments = (drawn, (1, SIDE)) if file["media_type"] == MEDIA_TYPES[PDF] else (reduced, (SIDE,))
+    with store_answers():
+        return await sandbox_runner.call(task, lambda: store.open(file["id"], parts), *arguments)

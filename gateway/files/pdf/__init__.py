@@ -1,0 +1,1 @@
+"""Uploaded PDFs: validation and rendering."""

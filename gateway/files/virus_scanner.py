@@ -1,0 +1,116 @@
+"""Asks a virus scanner. `Clamd` speaks ClamAV's own protocol. For another scanner, write a class with `scan`."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator
+from contextlib import suppress
+from typing import Protocol
+
+from chassis.observability import dependency_health
+from gateway.files.errors import FileRefused
+
+CONNECT_SECONDS = 5
+SCAN_SECONDS = 60
+_MOST_ANSWER = 4_096
+_OVER_LIMIT = "Heuristics.Limits.Exceeded"
+"""The beginning of the name under which clamd reports a file that it has scanned only in part, as if this were a virus
+(`AlertExceedsMax` in clamd.conf(5))."""
+
+_AWAY = (OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError)
+
+log = logging.getLogger(__name__)
+
+
+class ScannerAway(Exception):
+    """The scanner does not answer, or has no result. Nobody may read the file until a later scan has succeeded."""
+
+
+class Scanner(Protocol):
+    async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
+        """Return the name of the virus that was found, or None if the file is clean.
+
+        Raise `ScannerAway`, or `FileRefused("unscanned")` for a file that the scanner can never read to its end.
+        """
+        ...
+
+
+class Nobody:
+    """The scanner that is used if none is set up. It can never scan a file, so no uploaded file ever becomes
+    readable."""
+
+    async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
+        raise ScannerAway("no scanner is set up")
+
+    async def look(self) -> None:
+        dependency_health.fails(dependency_health.SCANNER, "not-set-up")
+
+
+class Clamd:
+    """Asks the scanner clamd by its command INSTREAM (clamd(8)). Each chunk is sent after its length, which has four
+    bytes in network order. A length of zero ends the stream."""
+
+    def __init__(self, address: str) -> None:
+        """`address` is `host:port`, or the path of a socket."""
+        self._address = address
+
+    async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
+        try:
+            with (
+                dependency_health.using(dependency_health.SCANNER, _AWAY),
+                dependency_health.timed(dependency_health.SCANNER, _AWAY),
+            ):
+                async with asyncio.timeout(SCAN_SECONDS):
+                    answer = await self._ask(chunks)
+        except _AWAY as error:
+            raise ScannerAway(str(error)) from error
+        return _verdict(answer)
+
+    async def look(self) -> None:
+        """Test whether the scanner answers (PING in clamd(8)), and note the result for the platform's status."""
+        with suppress(*_AWAY), dependency_health.using(dependency_health.SCANNER, _AWAY):
+            async with asyncio.timeout(CONNECT_SECONDS):
+                reader, writer = await self._connect()
+                try:
+                    writer.write(b"zPING\0")
+                    await reader.readuntil(b"\0")
+                finally:
+                    writer.close()
+
+    async def _ask(self, chunks: AsyncIterator[bytes]) -> str:
+        reader, writer = await self._connect()
+        try:
+            try:
+                writer.write(b"zINSTREAM\0")
+                async for chunk in chunks:
+                    writer.write(len(chunk).to_bytes(4) + chunk)
+                    await writer.drain()
+                writer.write(bytes(4))
+                await writer.drain()
+            except ConnectionError:
+                # if a file is over its limit, clamd says so and closes the connection while we still write, so read its
+                # answer anyway
+                pass
+            return (await reader.readuntil(b"\0")).rstrip(b"\0").decode("utf-8", "replace")
+        finally:
+            writer.close()
+
+    async def _connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
+        async with asyncio.timeout(CONNECT_SECONDS):
+            if self._address.startswith("/"):
+                return await asyncio.open_unix_connection(self._address, limit=_MOST_ANSWER)
+            host, _, port = self._address.rpartition(":")
+            return await asyncio.open_connection(host.strip("[]"), int(port), limit=_MOST_ANSWER)
+
+
+def _verdict(answer: str) -> str | None:
+    if answer.endswith(" OK"):
+        return None
+    if answer.endswith(" FOUND"):
+        found = answer.removeprefix("stream: ").removesuffix(" FOUND")
+        if found.startswith(_OVER_LIMIT):
+            log.warning("a file was refused, because it is over a limit of the virus scanner: %s", found)
+            raise FileRefused("unscanned")
+        return found
+    raise ScannerAway(answer)

@@ -1,0 +1,1 @@
+"""Writing Excel workbooks in a subprocess."""

@@ -1,0 +1,1 @@
+"""Callbacks from SMS providers and WeChat."""

@@ -1,0 +1,52 @@
+"""What an open page receives: server-sent events (HTML Living Standard, 9.2) that only say that something has
+changed."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
+from typing import Final
+
+from chassis.util.poll_intervals import scaled
+from contracts.errors import ServiceError
+from gateway.live_updates.listeners import Listener
+
+CHECK_SECONDS: Final = 10.0
+"""How often the gateway checks whether the session of an open page still exists. It also sends a comment each time, so
+that proxies do not close the connection."""
+
+BEAT: Final = b":\n\n"
+OVER: Final = b"event: over\ndata: over\n\n"
+"""The event that tells a page that its session has ended, so that it does not connect again."""
+
+
+async def news_for(
+    listener: Listener,
+    ask_newest: Callable[[], Awaitable[int]],
+    may_go_on: Callable[[], Awaitable[bool]],
+    seconds: float = CHECK_SECONDS,
+) -> AsyncIterator[bytes]:
+    """Yield the server-sent events for one open page. Each says that its case has changed. `ask_newest` is a function
+    that returns the number of the newest entry in the case's history."""
+    yield BEAT
+    while True:
+        # clear it first, since a new change may arrive while this one is sent
+        listener.woken.clear()
+        if listener.is_in_doubt:
+            listener.is_in_doubt = False
+            try:
+                listener.hear(await ask_newest())
+            except ServiceError:
+                # the browser connects again, and the page then learns of the change
+                return
+        if listener.newest > listener.seen:
+            listener.seen = listener.newest
+            yield f"id: {listener.seen}\ndata: changed\n\n".encode()
+        try:
+            async with asyncio.timeout(scaled(seconds)):
+                await listener.woken.wait()
+        except TimeoutError:
+            if not await may_go_on():
+                yield OVER
+                return
+            yield BEAT

@@ -1,0 +1,166 @@
+"""Asks the seal service for the seals that are due, and keeps the sealed documents in the file store.
+
+`cases` has the list of due seals. If this process dies, the next attempt sends the same document again. For this, the
+document is stored until it is sealed, because a later release would make a different PDF of the same result.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+import logging
+import time
+from typing import Any, Final
+
+from chassis.observability import dependency_health
+from chassis.util import failpoints
+from chassis.util.poll_intervals import scaled
+from contracts.actors import SYSTEM
+from contracts.errors import ActionNotAllowed, ServiceError
+from gateway.certificates.download import SEALED_LANGUAGE, draw_up
+from gateway.files.store import STORE_AWAY, FileStore, in_thread
+from gateway.files.upload_streaming import part_with
+from gateway.official_seals import documents
+from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealService
+from gateway.rpc.calls import InternalError
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases
+
+log = logging.getLogger(__name__)
+
+AT_ONCE: Final = 4
+EVERY_SECONDS: Final = 5.0
+PLAN_SECONDS: Final = 3_600.0
+ANSWER_SECONDS: Final = 30.0
+"""How long the seal service may take to answer."""
+
+UNEXPECTED: Final = "unexpected"
+
+
+class Sealer:
+    def __init__(self, rpc: Rpc, store: FileStore, service: SealService, base_url: str) -> None:
+        self._rpc = rpc
+        self._store = store
+        self._service = service
+        self._base_url = base_url
+        self._under_way: set[asyncio.Task[None]] = set()
+        self._planned_at = float("-inf")
+
+    async def keep_working(self) -> None:
+        """Do what is due, and look for more whenever something is done and every few seconds, until this task is
+        cancelled."""
+        while True:
+            try:
+                await self.begin_due()
+            except (ServiceError, InternalError) as error:
+                # during an upgrade, `cases` may be older than this process and not know the call
+                log.warning("it is not known which results need a seal; trying again: %s", type(error).__name__)
+                await asyncio.sleep(scaled(EVERY_SECONDS))
+            if self._under_way:
+                await asyncio.wait(self._under_way, timeout=scaled(EVERY_SECONDS), return_when=asyncio.FIRST_COMPLETED)
+            else:
+                await asyncio.sleep(scaled(EVERY_SECONDS))
+
+    async def begin_due(self) -> None:
+        """Start a task for each seal that is due, up to `AT_ONCE` tasks at the same time."""
+        if time.monotonic() - self._planned_at > PLAN_SECONDS:
+            await self._rpc.by(SYSTEM).call(cases.plan_seals)
+            self._planned_at = time.monotonic()
+        free = AT_ONCE - len(self._under_way)
+        if not free:
+            return
+        for task in await self._rpc.by(SYSTEM).call(cases.take_due_seals, free):
+            working = asyncio.create_task(self._work(task))
+            self._under_way.add(working)
+            working.add_done_callback(self._under_way.discard)
+
+    async def finish(self) -> None:
+        """Return when nothing is under way any more."""
+        if self._under_way:
+            await asyncio.wait(self._under_way)
+
+    async def _work(self, task: dict[str, Any]) -> None:
+        """Do one task of `cases.take_due_seals`. If `cases` or the file store is away, the task comes again after some
+        minutes."""
+        try:
+            try:
+                await (self._withdraw(task) if "withdrawn_for" in task else self._seal(task))
+            except NoAnswer as error:
+                log.warning("the seal service gave no answer; trying again later: %s", error)
+                await self._put_off(task, None)
+            except Refused as error:
+                log.warning("the seal service refuses a result; the result's page says why")
+                await self._put_off(task, str(error))
+            except ActionNotAllowed as error:
+                # the photo on the certificate is damaged
+                await self._put_off(task, str(error.args[1]))
+        except (ServiceError, InternalError, *STORE_AWAY) as error:
+            log.warning("a seal could not be handled; trying again later: %s", type(error).__name__)
+        except Exception as error:
+            # an error with one result must not stop the others; its text may contain what the result says
+            log.error("a seal could not be handled, because of an error in a program: %s", type(error).__name__)  # noqa: TRY400
+            await self._put_off(task, UNEXPECTED)
+
+    async def _seal(self, task: dict[str, Any]) -> None:
+        pdf = await self._asked(task)
+        document = documents.of(task, pdf)
+        with dependency_health.timed(dependency_health.SEALS, NoAnswer):
+            sealed = await self._ask(self._service.seal(document))
+        if sealed.file is None:
+            await self._put_off(task, None, sealed.identifier)
+            return
+        documents.require_same(document, sealed)
+        await self._keep(task["id"], sealed, sealed.file)
+
+    async def _withdraw(self, task: dict[str, Any]) -> None:
+        with dependency_health.timed(dependency_health.SEALS, NoAnswer):
+            await self._ask(self._service.withdraw(task["identifier"] or task["id"], task["withdrawn_for"]))
+        await in_thread(self._store.remove, task["id"])
+        await self._rpc.by(SYSTEM).call(cases.save_withdrawn_seal, task["id"])
+
+    async def _ask(self, question: Any) -> Any:
+        try:
+            async with asyncio.timeout(ANSWER_SECONDS):
+                answer = await question
+        except TimeoutError as error:
+            dependency_health.fails(dependency_health.SEALS, "timeout")
+            raise NoAnswer("timeout") from error
+        except NoAnswer as error:
+            dependency_health.fails(dependency_health.SEALS, str(error))
+            raise
+        except Refused:
+            dependency_health.works(dependency_health.SEALS)
+            raise
+        dependency_health.works(dependency_health.SEALS)
+        return answer
+
+    async def _asked(self, task: dict[str, Any]) -> bytes:
+        """Return the document that the service is asked to seal. It is made at the first attempt."""
+        stored = await in_thread(self._store.read, task["id"], documents.ASKED)
+        if stored is not None:
+            return stored
+        made = await draw_up(self._rpc, self._store, task["printed"], SEALED_LANGUAGE, self._base_url)
+        # without a line break at its end, the signature that follows would break the rules for archives (ISO 19005-2,
+        # 6.1.9)
+        made += b"\n"
+        await in_thread(self._store.write, task["id"], documents.ASKED, made)
+        return made
+
+    async def _keep(self, seal_id: str, sealed: Sealed, file: bytes) -> None:
+        """Store a sealed document. If there is one already, that one stays."""
+        digest = hashlib.sha256(file).hexdigest()
+        await in_thread(self._store.write, seal_id, part_with(digest), file)
+        failpoints.reach("seals.stored")
+        document = {"media_type": sealed.media_type, "length": len(file), "sha256": digest}
+        kept = await self._rpc.by(SYSTEM).call(cases.save_sealed, seal_id, sealed.identifier, document)
+        if kept is None:
+            await in_thread(self._store.remove, seal_id)
+            # this process was held up, and the service may have made the seal after its last withdrawal. `cases`
+            # repeats that, too, but not for a seal that release 0.4 has withdrawn
+            with dependency_health.timed(dependency_health.SEALS, NoAnswer):
+                await self._ask(self._service.withdraw(sealed.identifier or seal_id, "changed"))
+        else:
+            await in_thread(self._store.keep_only, seal_id, part_with(kept))
+
+    async def _put_off(self, task: dict[str, Any], fault: str | None, identifier: str | None = None) -> None:
+        await self._rpc.by(SYSTEM).call(cases.put_off_seal, task["id"], identifier, fault)

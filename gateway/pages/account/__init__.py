@@ -1,0 +1,1 @@
+"""A person's account: registration, security, inbox, mandates and external logins."""

@@ -1,0 +1,215 @@
+"""One's own account: its level of assurance, the data that the platform knows about the person, and closing it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from contextlib import suppress
+from functools import partial
+from types import MappingProxyType
+from typing import Annotated, Any
+from urllib.parse import quote
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import (
+    InvalidInput,
+    ServiceUnavailable,
+    SessionEnded,
+    SignInRefused,
+    SignInTooOld,
+    TooManyAttempts,
+)
+from contracts.identity_documents import PASSPORT
+from gateway.auth.channels import place_of
+from gateway.auth.sessions import SESSION, leave
+from gateway.pages.auth.signed_out import show_end
+from gateway.pages.cases import todo_links
+from gateway.problems import sentence
+from gateway.rpc_methods import cases, identity
+from gateway.usecases import personal_data_export
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
+from gateway.web.redirects import MAX_ADDRESS, local_path
+
+router = APIRouter(prefix="/account")
+
+ASSURANCE = "/account/assurance"
+_STATUS = {"no-match": 422, "unavailable": 503, "limited": 503}
+_MAX_PASSWORD = 1_000
+_LONGEST_SAID = 300
+_CHECKED = 2
+"""The level of identity assurance from which on a person's identity has been checked."""
+
+Level = Annotated[int | None, Query(ge=1, le=3)]
+Next = Annotated[str | None, Query(max_length=MAX_ADDRESS + 100)]
+
+
+@router.get("/assurance")
+async def show_assurance(page: ThisPage, level: Level = None, next: Next = None, new: bool = False) -> Response:  # noqa: A002
+    return await _assurance(page, level, next, is_new=new)
+
+
+@router.post("/assurance/registry")
+async def check_registry(page: ThisPage, level: Level = None, next: Next = None, new: bool = False) -> Response:  # noqa: A002
+    refused = partial(_assurance, page, level, next, is_new=new)
+    posted = await page.form()
+    said = {name: text_in(posted, name)[:_LONGEST_SAID] for name in ("id_number", "name") if name in posted}
+    number, name = said.get("id_number") or None, said.get("name")
+    try:
+        checked = await page.request.app.state.upstreams.with_register(
+            lambda asked: page.call_as_oneself(identity.check_registry, number, asked, name)
+        )
+    except InvalidInput as error:
+        faults = {fault["pointer"].removeprefix("/"): sentence(fault, page.say) for fault in reversed(error.faults)}
+        return await refused(422, faults, said)
+    except TooManyAttempts:
+        return await refused(429, {"id_number": page.say("registry.too-many")}, said)
+    except ServiceUnavailable:
+        checked = {"outcome": "unavailable"}
+    if checked["outcome"] == "match":
+        return RedirectResponse(_onward(next), 303)
+    fault = page.say.word("registry", checked["outcome"])
+    return await refused(_STATUS.get(checked["outcome"], 422), {"id_number": fault}, said)
+
+
+def _onward(address: str | None) -> str:
+    """Return the address to which the person continues after their identity was checked. If an OAuth client had asked
+    for a higher level, this is the client's request.
+
+    Otherwise it is a page of ours, which is opened through a sign-in. The sign-in asks for nothing, but gives the
+    session the new level.
+    """
+    target = local_path(address)
+    if target.startswith("/oauth/authorize?"):
+        return target
+    return f"{place_of(target).start}?next={quote(target if target != '/' else ASSURANCE, safe='')}"
+
+
+async def _assurance(
+    page: Page,
+    level: int | None,
+    address: str | None,
+    status: int = 200,
+    faults: Mapping[str, str] = MappingProxyType({}),
+    said: Mapping[str, str] = MappingProxyType({}),
+    *,
+    is_new: bool = False,
+) -> Response:
+    """Answer with the page about the person's level of identity assurance. `said` is what they have typed on it, and
+    `faults` what is wrong with that, by the names of the fields. `is_new` says that it is the last step of a
+    registration, which the person can also do later."""
+    known = await page.call_as_oneself(identity.get_assurance)
+    target = local_path(address)
+    if is_new and (known["level"] >= _CHECKED or not known["registry"]):
+        # there is nothing to do on this page
+        return RedirectResponse(_onward(address), 303)
+    query = f"?next={quote(target, safe='')}" if target != "/" else ""
+    return page.render(
+        "account/assurance.html",
+        status=status,
+        known=known,
+        has_passport=not known["id_number"] and PASSPORT in [each["kind"] for each in known.get("documents", ())],
+        wanted=level,
+        onward=_onward(address) if level is not None and level <= known["level"] else None,
+        later=target if target != "/" and (level is None or is_new) else None,
+        is_new=is_new,
+        action=f"{ASSURANCE}/registry{query}{f'&level={level}' if query and level else ''}{'&new=1' if is_new else ''}",
+        faults=faults,
+        said=said,
+    )
+
+
+@router.get("/data")
+async def show_data(page: ThisPage) -> Response:
+    _ = page.signed_in
+    return page.render("account/personal_data_export.html")
+
+
+@router.get("/data.json", dependencies=[MayBeSaved])
+async def download_data(page: ThisPage) -> Response:
+    data = await personal_data_export.gather(page.rpc.by(page.signed_in.actor))
+    base_url = page.request.app.state.settings.base_url
+    elsewhere = {
+        "cases": f"{base_url}/api/v1/cases",
+        "messages": f"{base_url}/api/v1/inbox",
+        "access_log": f"{base_url}/account/access-log",
+    }
+    body = json.dumps(data | {"elsewhere": elsewhere}, ensure_ascii=False, indent=2)
+    headers = {"Content-Disposition": 'attachment; filename="onehall.json"', "Cache-Control": "no-store"}
+    return Response(body, media_type="application/json", headers=headers)
+
+
+@router.get("/close")
+async def show_closing(page: ThisPage) -> Response:
+    return await _closing(page)
+
+
+async def _closing(page: Page, fault: str = "") -> Response:
+    """Answer with the page for closing an account. It lists all applications and messages that are not finished, and
+    says what happens to them, because nobody can continue them after the account was closed."""
+    try:
+        own = await page.call_as_oneself(cases.list_by_state)
+    except ServiceUnavailable:
+        # people can close their account even if a service is away
+        return await _closing_page(page, fault, None)
+    waiting = todo_links.with_addresses(own["waiting"], "")
+    numbers = {each.get("number") for each in waiting}
+    under_way = [
+        {"kind": "under-way", "item_name": each["item_name"], "on": None, "address": f"/cases/{each['number']}"}
+        for each in own["under_way"]["items"]
+        if each["number"] not in numbers
+    ]
+    return await _closing_page(page, fault, waiting + under_way)
+
+
+async def _closing_page(page: Page, fault: str, open_matters: list[dict[str, Any]] | None) -> Response:
+    return page.render(
+        "account/close_account.html",
+        status=422 if fault else 200,
+        fault=fault,
+        open_matters=open_matters,
+        is_staff=bool(page.signed_in.actor.roles),
+        has_password=await _has_password(page),
+    )
+
+
+async def _has_password(page: Page) -> bool | None:
+    """Return whether the account has a password. Return None if that is unknown, because the browser's session at
+    `identity` has ended."""
+    with suppress(SessionEnded):
+        security = await page.call_as_oneself(identity.get_security, page.cookies.read(page.request, SESSION) or "")
+        return bool(security.get("has_password", True))
+    return None
+
+
+@router.post("/close")
+async def close_account(page: ThisPage) -> Response:
+    posted = await page.form()
+    if text_in(posted, "sure") != "yes":
+        return await _closing(page, page.say("close.not-sure"))
+    password = str(posted.get("password", ""))[:_MAX_PASSWORD]
+    # who signs in with an external login may have no password, and has just signed in instead
+    session = page.cookies.read(page.request, SESSION) or ""
+    try:
+        await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))
+    except SignInRefused:
+        return await _closing(page, page.say("close.wrong-password"))
+    except (SignInTooOld, SessionEnded):
+        raise FreshSignInNeeded("/account/close") from None
+    # if `cases` is away, the drafts remain until they expire, but nobody can open them
+    with suppress(ServiceUnavailable):
+        await page.call_as_oneself(cases.discard_own_drafts)
+    await page.request.app.state.web_sessions.end(page.signed_in.secret)
+    response = RedirectResponse("/account-closed", 303)
+    leave(page.request, response)
+    return response
+
+
+closed = APIRouter()
+
+
+@closed.get("/account-closed")
+async def show_closed(page: ThisPage, there: str = "") -> Response:
+    return show_end(page, "account/account_closed.html", there)

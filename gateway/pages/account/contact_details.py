@@ -1,0 +1,93 @@
+"""Changes the phone number or email address of an account. The person enters a code that is sent to the new one.
+
+`next` is the page to which they go then, for example if they were asked for the number while they signed in to a
+program.
+"""
+
+from __future__ import annotations
+
+from fastapi import APIRouter, HTTPException
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, TooManyAttempts
+from gateway.pages.account.security import HERE, Owner
+from gateway.pages.auth.sign_in import Next, onward, with_next
+from gateway.problems import sentence
+from gateway.rpc_methods import identity
+from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
+from gateway.web.redirects import local_path
+
+router = APIRouter(prefix=f"{HERE}/address")
+
+KIND_OF = {"mail": "email", "sms": "phone"}
+MAX_ADDRESS, MAX_CODE, MAX_CHALLENGE = 300, 100, 200
+
+
+@router.get("/{way}")
+async def show_address(page: ThisPage, way: str, next: Next = None) -> Response:  # noqa: A002
+    _require_known(way)
+    security = await Owner(page, _here(way, next)).call(identity.get_security)
+    if not security.get("may_change_address", True):
+        # ask now, and not after typing
+        raise FreshSignInNeeded(_here(way, next))
+    return _address_page(page, way, next)
+
+
+def _require_known(way: str) -> None:
+    if way not in KIND_OF:
+        raise HTTPException(404)
+
+
+def _here(way: str, then: str | None) -> str:
+    return with_next(f"{HERE}/address/{way}", then)
+
+
+def _address_page(page: Page, way: str, then: str | None, fault: str = "", said: str = "") -> Response:
+    status = 422 if fault else 200
+    return page.render("account/contact_details.html", status, way=way, action=_here(way, then), fault=fault, said=said)
+
+
+@router.post("/{way}")
+async def begin(page: ThisPage, way: str, next: Next = None) -> Response:  # noqa: A002
+    _require_known(way)
+    said = text_in(await page.form(), "address")[:MAX_ADDRESS]
+    try:
+        challenge = await Owner(page, _here(way, next)).call(identity.begin_address_change, KIND_OF[way], said)
+    except TooManyAttempts as error:
+        return _address_page(page, way, next, page.say("second.wait", seconds=error.args[0]), said)
+    except InvalidInput as invalid:
+        return _address_page(page, way, next, sentence(invalid.faults[0], page.say), said)
+    return _code_page(page, way, next, challenge)
+
+
+def _code_page(page: Page, way: str, then: str | None, challenge: str, fault: str = "") -> Response:
+    return page.render(
+        "account/contact_code.html",
+        422 if fault else 200,
+        way=way,
+        challenge=challenge,
+        fault=fault,
+        back=_here(way, then),
+        action=with_next(f"{HERE}/address/{way}/code", then),
+    )
+
+
+@router.post("/{way}/code")
+async def finish(page: ThisPage, way: str, next: Next = None) -> Response:  # noqa: A002
+    _require_known(way)
+    posted = await page.form()
+    challenge = text_in(posted, "challenge")[:MAX_CHALLENGE]
+    try:
+        code = text_in(posted, "code")[:MAX_CODE]
+        await Owner(page, _here(way, next)).call(identity.finish_address_change, challenge, code)
+    except InvalidInput as invalid:
+        return _code_page(page, way, next, challenge, sentence(invalid.faults[0], page.say))
+    return RedirectResponse(f"{HERE}?done=1" if local_path(next) == "/" else onward(next), 303)
+
+
+@router.get("/{way}/code")
+async def return_to_address(way: str, next: Next = None) -> Response:  # noqa: A002
+    """Redirect to the form. This address is only meant for posts. Browsers also open it with GET if somebody reloads
+    the page that answered a post."""
+    _require_known(way)
+    return RedirectResponse(_here(way, next), 303)

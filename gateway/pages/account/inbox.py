@@ -1,0 +1,64 @@
+"""The inbox: one thread for each matter, with the newest message first."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ServiceError
+from gateway.pages.account.push_notifications import are_offered
+from gateway.rpc_methods import cases, notify, rating
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/inbox")
+
+A_PAGE: Final = 20
+ANSWERED: Final = "message.answered"
+
+
+@router.get("")
+async def show_inbox(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
+    """Show a page of the inbox. The messages on it then count as read."""
+    inbox = await page.call(notify.open_inbox, A_PAGE, cursor)
+    page.unread = inbox["unread"]
+    answers, named = await asyncio.gather(_answers(page, inbox["items"]), _named(page, inbox["items"]))
+    offers_notices = are_offered(page)
+    return page.render("account/inbox.html", inbox=inbox, answers=answers, named=named, offers_notices=offers_notices)
+
+
+@router.post("/read")
+async def mark_all_read(page: ThisPage) -> Response:
+    """Mark all messages as read, also those on other pages of the inbox."""
+    await page.call(notify.mark_all_read)
+    return RedirectResponse(f"{page.place.base}/inbox", 303)
+
+
+async def _named(page: Page, threads: list[dict[str, Any]]) -> dict[str, str]:
+    """Return the name of the person whom each case in these threads is about, by case number. `cases` is asked, because
+    `notify` stores no names."""
+    numbers = [each["number"] for each in threads if each["number"]]
+    try:
+        return dict(await page.call(cases.get_named, numbers)) if numbers else {}
+    except ServiceError:
+        return {}
+
+
+async def _answers(page: Page, threads: list[dict[str, Any]]) -> dict[str, str]:
+    """Return the texts of departments' answers to messages, by the ids of the inbox messages that announce them. Emails
+    and text messages never contain these answers."""
+    answered = {
+        each["message"]: next((message["id"] for message in each["messages"] if message["event"] == ANSWERED), None)
+        for each in threads
+        if each["message"]
+    }
+    if not any(answered.values()):
+        return {}
+    try:
+        said = await page.call_as_oneself(rating.list_answers, [name for name, told in answered.items() if told])
+    except ServiceError:
+        # the page still has the link to the message
+        return {}
+    return {told: said[name]["text"] for name, told in answered.items() if told and name in said}

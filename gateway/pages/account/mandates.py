@@ -1,0 +1,139 @@
+"""Mandates: who may act for the visitor, and for whom the visitor may act. People offer, accept, use and end them
+here."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from functools import partial
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from chassis.util import clock
+from contracts.errors import InvalidInput, NotFound
+from gateway.auth.sessions import ACTING
+from gateway.catalogue_cache import ItemSearch
+from gateway.problems import sentence
+from gateway.rpc_methods import cases, identity
+from gateway.web.confirm_page import Question, ask_first
+from gateway.web.dates import last_day
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.redirects import local_path
+
+router = APIRouter(prefix="/account/mandates")
+
+PAGE = "/account/mandates"
+ITEMS_SHOWN = 100
+USUAL, LONGEST = timedelta(days=30), timedelta(days=365)
+FIELDS = {"/agent": "agent", "/item": "about", "/number": "about", "/until": "until"}
+
+
+@router.get("")
+async def show_mandates(page: ThisPage, told: Annotated[str, Query(max_length=20)] = "") -> Response:
+    mandates = await page.call(identity.list_mandates)
+    items = await page.items.search(ItemSearch(online=True, limit=ITEMS_SHOWN))
+    names = {item["code"]: item["name"] for item in items["items"]}
+    return page.render(
+        "account/mandates.html",
+        mandates=mandates,
+        names=names,
+        told=told if told in TOLD else "",
+        last_day=partial(last_day, zone=page.request.app.state.zone),
+    )
+
+
+TOLD = ("granted", "over", "changed", "ended", "taken-back")
+"""The values of the parameter `told`. After a redirect, it says which message the page shows."""
+
+
+@router.get("/new")
+async def show_form(page: ThisPage) -> Response:
+    today = clock.now().date()
+    return await _form(page, {"agent": "", "about": "", "until": f"{today + USUAL}"}, {})
+
+
+@router.post("/new")
+async def grant_mandate(page: ThisPage) -> Response:
+    posted = await page.form()
+    filled = {name: text_in(posted, name) for name in ("agent", "about", "until")}
+    kind, _, code = filled["about"].partition(":")
+    item, number = (code if kind == name else None for name in ("item", "number"))
+    try:
+        await page.call(identity.grant_mandate, filled["agent"], item or None, number or None, filled["until"])
+    except InvalidInput as error:
+        faults = {FIELDS.get(fault["pointer"], "agent"): sentence(fault, page.say) for fault in error.faults}
+        return await _form(page, filled, faults, 422)
+    return RedirectResponse(f"{PAGE}?told=granted", 303)
+
+
+async def _form(page: Page, filled: dict[str, str], faults: dict[str, str], status: int = 200) -> Response:
+    found = await page.call_as_oneself(cases.list_cases, None, ITEMS_SHOWN)
+    items = await page.items.search(ItemSearch(online=True, limit=ITEMS_SHOWN))
+    mine = [case for case in found["items"] if case["applicant"] == page.signed_in.actor.subject]
+    today = clock.now().date()
+    return page.render(
+        "account/mandate_new.html",
+        status=status,
+        filled=filled,
+        faults=faults,
+        items=items["items"],
+        cases=mine,
+        earliest=f"{today}",
+        latest=f"{today + LONGEST}",
+    )
+
+
+@router.post("/stop")
+async def stop_acting(page: ThisPage) -> Response:
+    response = RedirectResponse(PAGE, 303)
+    page.cookies.delete(response, ACTING)
+    return response
+
+
+@router.post("/{mandate:code}/accept")
+async def accept_mandate(page: ThisPage, mandate: str) -> Response:
+    await page.call(identity.accept_mandate, mandate)
+    return RedirectResponse(PAGE, 303)
+
+
+@router.get("/{mandate:code}/end")
+async def ask_before_ending(page: ThisPage, mandate: str) -> Response:
+    mandates = await page.call(identity.list_mandates)
+    live = (each for each in (*mandates["received"], *mandates["given"]) if each["status"] != "ended")
+    found = next((each for each in live if each["id"] == mandate), None)
+    if found is None:
+        return RedirectResponse(PAGE, 303)
+    return ask_first(
+        page,
+        Question(
+            title=page.say("sure.end-mandate", name=found["name"]),
+            ends=[page.say("sure.end-mandate-ends")],
+            button=page.say("sure.end-mandate-button"),
+            keep=page.say("sure.go-back"),
+            page=PAGE,
+            address=f"{PAGE}/{mandate}/end",
+        ),
+    )
+
+
+@router.post("/{mandate:code}/end")
+async def end_mandate(page: ThisPage, mandate: str) -> Response:
+    await page.call(identity.end_mandate, mandate)
+    return RedirectResponse(f"{PAGE}?told=ended", 303)
+
+
+@router.post("/{mandate:code}/act")
+async def begin_acting(page: ThisPage, mandate: str) -> Response:
+    """Begin to act for another person: the pages then show this person's cases. Redirect to the page that the parameter
+    `next` names, or else to the item or case for which the mandate was given."""
+    sessions = page.request.app.state.web_sessions
+    try:
+        acting = await sessions.acting(page.signed_in.secret, mandate)
+    except NotFound:
+        return RedirectResponse(f"{PAGE}?told=over", 303)
+    where = f"/cases/{acting.number}" if acting.number else f"/items/{acting.item}" if acting.item else "/cases"
+    wanted = local_path(page.request.query_params.get("next"))
+    response = RedirectResponse(wanted if wanted.startswith("/cases/") else where, 303)
+    page.cookies.set(response, ACTING, mandate)
+    return response

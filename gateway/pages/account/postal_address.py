@@ -1,0 +1,102 @@
+"""The postal address of an account. Its owner enters it, or a clerk does for the citizen at the counter."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import Any
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.countries import MAINLAND, PLACES
+from contracts.doubts.words import is_address
+from contracts.errors import InvalidInput
+from gateway.auth.channels import VISIT_PLACE
+from gateway.pages.forms.plausibility import TOLD, mark_of
+from gateway.problems import sentence
+from gateway.rpc_methods import identity
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/postal-address")
+
+PARTS = ("addressee", "country", "region", "street", "postal_code")
+LONGEST = {"addressee": 50, "street": 100, "region": 50, "postal_code": 12}
+"""The most characters that `identity` accepts for each part of a postal address."""
+
+
+@router.get("")
+async def show_address(page: ThisPage) -> Response:
+    address = await page.call(identity.get_postal_address)
+    return _page(page, address or {}, is_known=address is not None)
+
+
+@router.post("")
+async def set_address(page: ThisPage) -> Response:
+    posted = await page.form()
+    said = {part: text_in(posted, part) for part in PARTS}
+    odd = _doubts(page, said)
+    if not {mark for _, mark in odd.values()} <= {*posted.getlist(TOLD)}:
+        return _page(
+            page, said, {part: f"{why} {page.say('doubt.confirm')}" for part, (why, _) in odd.items()}, odd=odd
+        )
+    try:
+        await page.call(identity.set_postal_address, said)
+    except InvalidInput as invalid:
+        faults: dict[str, str] = {}
+        for fault in invalid.faults:
+            faults.setdefault(fault["pointer"].strip("/"), sentence(fault, page.say))
+        return _page(page, said, faults)
+    return RedirectResponse(f"{_here(page)}?done=saved", 303)
+
+
+@router.post("/remove")
+async def remove_address(page: ThisPage) -> Response:
+    await page.call(identity.remove_postal_address)
+    return RedirectResponse(f"{_here(page)}?done=removed", 303)
+
+
+@router.get("/remove")
+async def return_to_address(page: ThisPage) -> Response:
+    """Redirect to the form. This address is only meant for posts. Browsers also open it with GET if somebody reloads
+    the page that answered a post."""
+    return RedirectResponse(_here(page), 303)
+
+
+def _here(page: Page) -> str:
+    return f"{VISIT_PLACE.base if page.place is VISIT_PLACE else '/account'}/postal-address"
+
+
+def _doubts(page: Page, said: dict[str, str]) -> dict[str, tuple[str, str]]:
+    """Return warnings about the parts of a postal address that look wrong, as `gateway.pages.forms.plausibility` does
+    for forms."""
+    # the addressee may also be a firm, so it need not be a person's name
+    return {
+        part: (page.say(f"doubt.{rule}"), mark_of(part, rule, said[part]))
+        for part, rule in (("addressee", "no-name"), ("street", "no-address"))
+        if said[part] and not is_address(said[part])
+    }
+
+
+def _page(
+    page: Page,
+    address: dict[str, Any],
+    faults: dict[str, str] | None = None,
+    *,
+    is_known: bool = False,
+    odd: Mapping[str, tuple[str, str]] = MappingProxyType({}),
+) -> Response:
+    done = page.request.query_params.get("done", "")
+    return page.render(
+        "account/postal_address.html",
+        422 if faults else 200,
+        headers={"Cache-Control": "no-store"},
+        here=_here(page),
+        address=dict.fromkeys(PARTS, "") | {"country": MAINLAND} | address,
+        countries=page.say.countries(PLACES, first=MAINLAND),
+        longest=LONGEST,
+        is_known=is_known,
+        faults=faults or {},
+        told=[mark for _, mark in odd.values()],
+        done=done if done in ("saved", "removed") and not faults else "",
+    )

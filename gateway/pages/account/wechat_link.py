@@ -1,0 +1,50 @@
+"""Connects a person's WeChat with their account. For this, the city's official account in WeChat has sent them a
+link."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from chassis.util import clock
+from contracts.errors import NotFound
+from gateway.pages.account.security import Owner
+from gateway.rpc_methods import identity
+from gateway.web.confirm_page import Question, ask_first
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/account/wechat")
+
+
+@router.get("/{sealed}")
+async def ask_to_connect(page: ThisPage, sealed: str) -> Response:
+    """Show a page that asks the person whether they want to connect this WeChat account. They must confirm it, because
+    somebody else may have sent them the link in order to get messages about their cases."""
+    _openid(page, sealed)
+    _ = page.signed_in
+    here = f"/account/wechat/{sealed}"
+    return ask_first(
+        page,
+        Question(
+            title=page.say("wechat.connect"),
+            ends=[page.say("wechat.connect-ends")],
+            button=page.say("wechat.connect-button"),
+            keep=page.say("wechat.connect-keep"),
+            page="/inbox",
+            address=here,
+        ),
+    )
+
+
+@router.post("/{sealed}")
+async def connect(page: ThisPage, sealed: str) -> Response:
+    openid = _openid(page, sealed)
+    await Owner(page, f"/account/wechat/{sealed}").call(identity.add_endpoint, "wechat", {"endpoint": openid}, "WeChat")
+    return RedirectResponse("/inbox/browsers", 303)
+
+
+def _openid(page: Page, sealed: str) -> str:
+    link = page.request.app.state.wechat_seal.open(sealed)
+    if link is None or link["until"] < clock.timestamp():
+        raise NotFound("link", "")
+    return str(link["openid"])

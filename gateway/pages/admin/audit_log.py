@@ -1,0 +1,96 @@
+"""The pages of auditors: whether the access log is complete, changes of staff, and citizens' reports about accesses."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Annotated, Any
+from uuid import UUID
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, ServiceUnavailable
+from gateway.input_limits import MAX_ANSWER
+from gateway.pages.account.access_log import change_in_words, client_name
+from gateway.problems import sentence
+from gateway.rpc.calls import InternalError
+from gateway.rpc_methods import identity, rating
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/auditor")
+
+A_PAGE = 20
+STATES = ("open", "answered")
+
+Cursor = Annotated[str | None, Query(max_length=200)]
+
+
+@router.get("")
+async def to_auditor() -> Response:
+    return RedirectResponse("/auditor/", 303)
+
+
+@router.get("/")
+async def show_overview(page: ThisPage) -> Response:
+    shown = await page.call_as_oneself(identity.get_audit_overview)
+    _in_words(page, shown["changes"])
+    return page.render("admin/audit_log.html", **shown, bursts=await _count_bursts(page))
+
+
+async def _count_bursts(page: Page) -> int:
+    """Return how many bursts wait for the auditor. A burst is many ratings that have arrived at once. Return 0 if
+    `rating` does not answer, so that the rest of the overview is still shown."""
+    with suppress(ServiceUnavailable, InternalError):
+        return int(await page.call_as_oneself(rating.count_bursts))
+    return 0
+
+
+@router.get("/staff")
+async def show_changes(page: ThisPage, cursor: Cursor = None) -> Response:
+    changes = await page.call_as_oneself(identity.list_staff_changes, cursor, A_PAGE)
+    _in_words(page, changes)
+    return page.render("admin/auditor_staff.html", changes=changes)
+
+
+@router.get("/accounts")
+async def show_counter_accounts(page: ThisPage, cursor: Cursor = None) -> Response:
+    """Show the accounts that clerks have opened at the counter for people who had none."""
+    changes = await page.call_as_oneself(identity.list_counter_accounts, cursor, A_PAGE)
+    _in_words(page, changes)
+    return page.render("admin/auditor_accounts.html", changes=changes)
+
+
+def _in_words(page: Page, changes: dict[str, Any]) -> None:
+    for change in changes["items"]:
+        change["said"] = change_in_words(page.say, change["detail"])
+
+
+@router.get("/reports")
+async def show_reports(
+    page: ThisPage, state: Annotated[str, Query(max_length=20)] = STATES[0], cursor: Cursor = None
+) -> Response:
+    chosen = state if state in STATES else STATES[0]
+    reports = await page.call_as_oneself(identity.list_look_reports, chosen, cursor, A_PAGE)
+    return page.render("admin/auditor_reports.html", reports=reports, chosen=chosen, states=STATES)
+
+
+@router.get("/reports/{report:uuid}")
+async def show_report(page: ThisPage, report: UUID) -> Response:
+    return await _report_page(page, report)
+
+
+@router.post("/reports/{report:uuid}")
+async def answer_report(page: ThisPage, report: UUID) -> Response:
+    answer = text_in(await page.form(), "answer")[: MAX_ANSWER + 1]
+    try:
+        await page.call_as_oneself(identity.answer_look_report, str(report), answer)
+    except InvalidInput as invalid:
+        return await _report_page(page, report, answer, sentence(invalid.faults[0], page.say))
+    return RedirectResponse(f"/auditor/reports/{report}", 303)
+
+
+async def _report_page(page: Page, report: UUID, answer: str = "", fault: str = "") -> Response:
+    shown = await page.call_as_oneself(identity.get_look_report, str(report))
+    shown["client"] = client_name(page.say, shown["client_id"], shown["client_id"])
+    shown["change"] = change_in_words(page.say, shown["detail"])
+    return page.render("admin/auditor_report.html", 422 if fault else 200, report=shown, written=answer, fault=fault)

@@ -1,0 +1,28 @@
+"""The page on which operators see messages that could not be sent, and send them again."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from gateway.rpc_methods import notify
+from gateway.web.page import ThisPage
+
+router = APIRouter(prefix="/operator/messages")
+
+
+@router.get("")
+async def list_given_up(page: ThisPage) -> Response:
+    found = await page.call(notify.list_given_up)
+    # during an upgrade, an older `notify` may answer, without letters and refused texts
+    more = {name: found.get(name, ()) for name in ("letters", "texts")}
+    return page.render(
+        "admin/failed_deliveries.html", items=found["items"], done="done" in page.request.query_params, **more
+    )
+
+
+@router.post("")
+async def send_again(page: ThisPage) -> Response:
+    chosen = [str(each) for each in (await page.form()).getlist("id")]
+    await page.call(notify.retry_deliveries, chosen)
+    return RedirectResponse("/operator/messages?done=1", 303)

@@ -1,0 +1,80 @@
+"""The app: the hall's pages for a phone, which people install from their browser. This module has its home page, its
+page about the person, and its sign-in and sign-out. `app_files` has what a browser needs to install it."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, HTTPException, Query, Request
+from starlette.responses import RedirectResponse, Response
+
+from gateway.auth.channels import APP_PLACE
+from gateway.pages.auth.clear_cookies import sign_out_of
+from gateway.pages.auth.oauth_client_flow import APP_ENTRANCE, begin, finish
+from gateway.pages.auth.sign_in import Level
+from gateway.pages.auth.signed_out import show_end
+from gateway.pages.home import index
+from gateway.web.csrf import WITH_CAMERA
+from gateway.web.page import ThisPage
+from gateway.web.redirects import MAX_ADDRESS
+
+
+async def require_open(request: Request) -> None:
+    if not request.app.state.settings.has_app:
+        raise HTTPException(404)
+
+
+router = APIRouter(prefix=APP_PLACE.base, dependencies=[Depends(require_open)])
+
+Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
+
+
+@router.get("")
+async def go_to_start() -> Response:
+    """Redirect people who type the address without the last slash: all pages of the app are below it
+    (`gateway.auth.channels`)."""
+    return RedirectResponse(APP_ENTRANCE.home, 303)
+
+
+@router.get("/")
+async def show_start(page: ThisPage, looked: index.LookedFor) -> Response:
+    return await index.show_home(page, looked)
+
+
+@router.get("/me")
+async def show_me(page: ThisPage) -> Response:
+    """The app's second page: one's account, the language, and the scanner for codes."""
+    return page.render("app/me.html")
+
+
+@router.get("/scan")
+async def show_scanner(page: ThisPage) -> Response:
+    """The page that reads QR codes."""
+    return page.render("app/scan.html", headers=WITH_CAMERA)
+
+
+@router.get("/login")
+async def start_sign_in(
+    request: Request,
+    next: Next = APP_ENTRANCE.home,  # noqa: A002 the address's own word
+    acr: Level = None,
+    *,
+    fresh: bool = False,
+) -> Response:
+    target = next if next.startswith(APP_ENTRANCE.home) else APP_ENTRANCE.home
+    return begin(request, APP_ENTRANCE, target, acr, fresh=fresh)
+
+
+@router.get("/callback")
+async def finish_sign_in(page: ThisPage, code: str = "", state: str = "", error: str = "", iss: str = "") -> Response:
+    return await finish(page, APP_ENTRANCE, code=code, state=state, error=error, iss=iss)
+
+
+@router.post("/logout")
+async def sign_out(page: ThisPage) -> Response:
+    return await sign_out_of(page, f"{APP_PLACE.base}/signed-out")
+
+
+@router.get("/signed-out")
+async def show_signed_out(page: ThisPage, there: str = "") -> Response:
+    return show_end(page, "shared/signed_out.html", there, back=None, client=None)

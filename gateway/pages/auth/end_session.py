@@ -1,0 +1,92 @@
+"""Signs people out when an OAuth client asks for it (OpenID Connect RP-Initiated Logout 1.0). `identity` decides what
+happens, and this module shows the pages for it."""
+
+from __future__ import annotations
+
+from typing import Any
+from urllib.parse import urlencode
+
+from fastapi import HTTPException
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from gateway.auth.sessions import SESSION, leave
+from gateway.http.content_security_policy import policy_for_redirect
+from gateway.pages.auth.signed_out import by_way_of_upstream
+from gateway.rpc_methods import identity
+from gateway.web.csrf import is_from_another_site
+from gateway.web.page import Page, ThisPage
+from gateway.web.redirects import MAX_ADDRESS
+
+PATH = "/oauth/logout"
+PARAMETERS = ("id_token_hint", "logout_hint", "client_id", "post_logout_redirect_uri", "state", "ui_locales")
+DECISIONS = ("sign-out", "stay")
+
+
+async def ask_to_sign_out(page: ThisPage) -> Response:
+    return await _answer(page, page.request.scope["query_string"].decode("latin-1"), None)
+
+
+async def sign_out_by_post(page: ThisPage) -> Response:
+    """Sign the person out, or ask them first. Both clients and our own confirmation page post to this address."""
+    form = await page.form()
+    parameters = _parameters(form)
+    if is_from_another_site(page.request, page.request.app.state.settings.base_url):
+        return await _post_again(page, parameters)
+    decision = str(form.get("decision", ""))
+    return await _answer(page, urlencode(parameters), decision if decision in DECISIONS else None)
+
+
+def _parameters(form: FormData) -> list[tuple[str, str]]:
+    """Return the parameters of a sign-out request that clients may send. The person's decision is left out: it comes
+    from our own confirmation page, and a client must not send it."""
+    parameters = [(name, str(value)) for name, value in form.multi_items() if name in PARAMETERS]
+    if sum(len(value) for _, value in parameters) > MAX_ADDRESS:
+        raise HTTPException(413)
+    return parameters
+
+
+async def _post_again(page: Page, parameters: list[tuple[str, str]]) -> Response:
+    """Answer a post from another site with a page of ours that posts the same data again. The browser only sends its
+    cookies with this second post.
+
+    The parameters are not put into an address, because the ID token among them has personal data.
+    """
+    answer = await _ask(page, urlencode(parameters), None, None)
+    if answer["page"] == "error":
+        return _error(page, answer)
+    policy = {"Content-Security-Policy": policy_for_redirect(answer["redirect_uri"])}
+    return page.render("auth/form_post.html", headers=policy, action=PATH, fields=parameters)
+
+
+async def _answer(page: Page, parameters: str, decision: str | None) -> Response:
+    answer = await _ask(page, parameters, page.cookies.read(page.request, SESSION), decision)
+    page.speak_one_of(answer.get("ui_locales"))
+    match answer["page"]:
+        case "confirm":
+            policy = {"Content-Security-Policy": policy_for_redirect(answer["redirect_uri"])}
+            return page.render("auth/sign_out.html", headers=policy, asked=answer, action=PATH)
+        case "stayed":
+            return RedirectResponse("/", 303)
+        case "error":
+            return _error(page, answer)
+        case "redirect":
+            response = by_way_of_upstream(page, answer["location"], None, is_redirect=True)
+            response = response or RedirectResponse(answer["location"], 303)
+        case _:
+            # nobody is signed in any more, so the page must not say who was
+            page.visitor = None
+            told = (answer["location"], answer["client"])
+            response = by_way_of_upstream(page, *told, is_redirect=False)
+            response = response or page.render("shared/signed_out.html", back=told[0], client=told[1])
+    leave(page.request, response)
+    return response
+
+
+async def _ask(page: Page, parameters: str, session: str | None, decision: str | None) -> dict[str, Any]:
+    answer: dict[str, Any] = await page.rpc.call(identity.answer_end_session, parameters, session, decision)
+    return answer
+
+
+def _error(page: Page, answer: dict[str, Any]) -> Response:
+    return page.render("auth/sign_out_error.html", status=400, error=answer)

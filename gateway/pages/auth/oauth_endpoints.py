@@ -1,0 +1,204 @@
+"""The endpoints of the OAuth provider. `identity` answers them: this module passes requests on as plain data, and turns
+the answers into responses or pages."""
+
+from __future__ import annotations
+
+from typing import Any
+from urllib.parse import quote, urlencode, urlsplit
+
+from fastapi import APIRouter, HTTPException, Request
+from starlette.responses import JSONResponse, RedirectResponse, Response
+
+from gateway.auth.sessions import SESSION
+from gateway.http.content_security_policy import policy_for_redirect
+from gateway.http.head_requests import is_head
+from gateway.pages.auth import end_session
+from gateway.pages.auth.scope_descriptions import told
+from gateway.problems import CROSS_SITE
+from gateway.rpc.client import rpc_of
+from gateway.rpc_methods import identity
+from gateway.web.csrf import is_from_another_site
+from gateway.web.error_handlers import answer
+from gateway.web.page import Page, ThisPage
+from gateway.web.redirects import MAX_ADDRESS
+
+router = APIRouter(include_in_schema=False)
+router.add_api_route(end_session.PATH, end_session.ask_to_sign_out, methods=["GET"])
+router.add_api_route(end_session.PATH, end_session.sign_out_by_post, methods=["POST"])
+
+FRESH_SECONDS = 1.0
+"""How long the gateway keeps an answer that is the same for everybody, such as the provider's public keys. `identity`
+keeps the keys that it has read for the same time."""
+
+FORWARDED = ("authorization", "content-type", "accept", "dpop")
+NOT_FORWARDED_BACK = ("content-length", "connection", "transfer-encoding")
+DISCOVERY = ("/.well-known/openid-configuration", "/.well-known/oauth-authorization-server")
+
+DECISIONS = ("allow", "deny", "skip")
+
+
+def external_url(request: Request) -> str:
+    """Return the public address of the request, with the query exactly as it was sent."""
+    query = request.scope["query_string"].decode("latin-1")
+    base = request.app.state.settings.base_url + request.url.path
+    return f"{base}?{query}" if query else base
+
+
+async def forward(request: Request, endpoint: str) -> Response:
+    # a header that is sent twice becomes a list (RFC 9110, section 5.3), so that identity sees that it was sent twice
+    sent = {name: request.headers.getlist(name) for name in FORWARDED}
+    headers = {name.title(): ", ".join(values) for name, values in sent.items() if values}
+    try:
+        body = (await request.body()).decode()
+    except UnicodeDecodeError:
+        # RFC 6749, appendix B: "encoded using the UTF-8 character encoding scheme"
+        return JSONResponse({"error": "invalid_request", "error_description": "The body must be in UTF-8."}, 400)
+    answered = await rpc_of(request).call(
+        identity.answer_protocol, endpoint, request.method, external_url(request), headers, body
+    )
+    return _response(answered)
+
+
+def _response(answered: dict[str, Any]) -> Response:
+    response = Response(answered["body"], status_code=answered["status"])
+    for name, value in answered["headers"]:
+        if name.lower() not in NOT_FORWARDED_BACK:
+            response.headers[name] = value
+    return response
+
+
+@router.get(DISCOVERY[0])
+@router.get(DISCOVERY[1])
+async def answer_discovery(request: Request) -> Response:
+    return await _published(request, "configuration")
+
+
+@router.get("/oauth/jwks")
+async def answer_jwks(request: Request) -> Response:
+    return await _published(request, "jwks")
+
+
+async def _published(request: Request, endpoint: str) -> Response:
+    """Return an answer of `identity` that is the same for everybody. Others may keep it for five minutes
+    (`Cache-Control`), but the gateway keeps it for `FRESH_SECONDS` only."""
+    url = request.app.state.settings.base_url + request.url.path
+    answered = await request.app.state.published.get(
+        endpoint, lambda: rpc_of(request).call(identity.answer_protocol, endpoint, "GET", url, {}, "")
+    )
+    return _response(answered)
+
+
+@router.post("/oauth/token")
+async def answer_token(request: Request) -> Response:
+    return await forward(request, "token")
+
+
+@router.post("/oauth/revoke")
+async def answer_revocation(request: Request) -> Response:
+    return await forward(request, "revoke")
+
+
+@router.post("/oauth/introspect")
+async def answer_introspection(request: Request) -> Response:
+    return await forward(request, "introspect")
+
+
+@router.post("/oauth/par")
+async def answer_pushed_request(request: Request) -> Response:
+    return await forward(request, "par")
+
+
+@router.post("/oauth/device_authorization")
+async def answer_device_authorization(request: Request) -> Response:
+    return await forward(request, "device_authorization")
+
+
+@router.post("/oauth/register")
+async def answer_registration(request: Request) -> Response:
+    return await forward(request, "register")
+
+
+@router.api_route("/oauth/register/{client_id}", methods=["GET", "PUT", "DELETE"])
+async def answer_registered(request: Request) -> Response:
+    return await forward(request, "registration")
+
+
+@router.api_route("/oauth/userinfo", methods=["GET", "POST"])
+async def answer_userinfo(request: Request) -> Response:
+    return await forward(request, "userinfo")
+
+
+@router.get("/oauth/authorize")
+async def authorize(page: ThisPage) -> Response:
+    return await _authorize(page, None)
+
+
+@router.post("/oauth/authorize")
+async def decide(page: ThisPage) -> Response:
+    """Take the person's decision from the consent page. The page posts it to the same address and query as the client's
+    request."""
+    form = await page.form()
+    if "decision" not in form:
+        # OpenID Connect Core, section 3.1.2.1: a client may post its request. After this redirect, the browser sends
+        # cookies
+        request_as_query = urlencode([*page.request.query_params.multi_items(), *form.multi_items()])
+        if len(request_as_query) > MAX_ADDRESS:
+            raise HTTPException(414)
+        return RedirectResponse(f"/oauth/authorize?{request_as_query}", 303)
+    if is_from_another_site(page.request, page.request.app.state.settings.base_url):
+        return answer(page.request, CROSS_SITE)
+    decision = form["decision"]
+    return await _authorize(page, str(decision) if decision in DECISIONS else None)
+
+
+async def _authorize(page: Page, decision: str | None) -> Response:
+    request = page.request
+    # a HEAD opens no page, so it must not get an authorization code
+    session = None if is_head() else page.cookies.read(request, SESSION)
+    outcome = await page.rpc.call(identity.answer_authorization, external_url(request), session, decision)
+    query = request.scope["query_string"].decode("latin-1")
+    page.speak_one_of(outcome.get("ui_locales"))
+    if (response := leave_for_client(page, outcome)) is not None:
+        return response
+    match outcome["page"]:
+        case "login":
+            return RedirectResponse(f"/login?next={quote(f'/oauth/authorize?{query}', safe='')}", 303)
+        case "step_up":
+            policy = {"Content-Security-Policy": policy_for_redirect(outcome["redirect_uri"])}
+            return page.render(
+                "auth/step_up.html", headers=policy, step=outcome, query=query, ways=_ways(outcome, query)
+            )
+        case "consent":
+            policy = {"Content-Security-Policy": policy_for_redirect(outcome["redirect_uri"])}
+            return page.render(
+                "auth/consent.html", headers=policy, consent=told(outcome), host=_host(outcome), query=query
+            )
+        case _:
+            return page.render("auth/authorization_error.html", status=400, error=outcome)
+
+
+def leave_for_client(page: Page, outcome: dict[str, Any]) -> Response | None:
+    """Return the response that sends the browser back to the OAuth client. Return `None` if the person has to see a
+    page first, such as the consent page."""
+    if outcome["page"] == "redirect":
+        # RFC 9700, section 4.12: 303 after a post, so that the browser does not post the form to the client
+        status = 302 if page.request.method == "GET" else 303
+        return Response(status_code=status, headers={"Location": outcome["location"]})
+    if outcome["page"] == "form_post":
+        policy = {"Content-Security-Policy": policy_for_redirect(outcome["action"])}
+        return page.render("auth/form_post.html", headers=policy, action=outcome["action"], fields=outcome["fields"])
+    return None
+
+
+def _ways(outcome: dict[str, Any], query: str) -> str:
+    """Return the address of the page that explains how to reach the level of identity assurance that the client needs.
+    The page then leads back to the client's request."""
+    back = quote(f"/oauth/authorize?{query}", safe="")
+    return f"/account/assurance?level={outcome['level']}&next={back}"
+
+
+def _host(outcome: dict[str, Any]) -> str | None:
+    """Return the host of the client's redirect address, which the page shows. Return `None` if the address belongs to
+    an app."""
+    address = urlsplit(outcome["redirect_uri"])
+    return address.netloc if address.scheme in ("http", "https") else None

@@ -1,0 +1,33 @@
+"""Lets people enter any of the codes that they have asked for in this browser.
+
+People go back and ask again, and a text message may be late. So a cookie names the browser for some minutes, and
+`identity` accepts each code that was sent because of it, until one of them is used (`services/identity/codes`).
+"""
+
+from __future__ import annotations
+
+import secrets
+
+from starlette.responses import Response
+
+from chassis.util import request_context
+from gateway.rpc.calls import Method, P, Result
+from gateway.web.page import Page
+
+_ASKING, _SECONDS = "onehall_asking", 600
+_MAX_ID = 50
+
+
+async def ask_for_code(
+    page: Page, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs
+) -> tuple[Result, str]:
+    """Call a method of `identity` that sends a one-time code to somebody who is not signed in yet. Return its result,
+    and the id of this browser, which `keep_browser` needs."""
+    browser = (page.cookies.read(page.request, _ASKING) or "")[:_MAX_ID] or secrets.token_urlsafe(16)
+    request_context.browser.set(browser)
+    return await page.rpc.call(method, *args, **kwargs), browser
+
+
+def keep_browser(page: Page, response: Response, browser: str) -> Response:
+    page.cookies.set(response, _ASKING, browser, _SECONDS)
+    return response

@@ -1,0 +1,289 @@
+"""Recovery of an account: people say who they are and prove as much as they can, wait if they can prove little, and set
+a new password.
+
+`identity` keeps the state of a recovery, and a cookie names it. Nobody is told whether there is an account until they
+have entered a code that was sent to it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any
+from urllib.parse import quote, unquote
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts
+from contracts.typed import without_blanks_around
+from gateway.auth.sessions import DEVICE, DEVICE_SECONDS
+from gateway.pages.auth.otp_cookie import ask_for_code, keep_browser
+from gateway.pages.auth.sign_in import sign_in_address
+from gateway.problems import sentence
+from gateway.rpc_methods import identity
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.redirects import local_path
+
+router = APIRouter(prefix="/recover")
+
+RECOVERY, RECOVERY_SECONDS = "onehall_recovery", 1_800
+ONWARD = "onehall_recovery_onward"
+MAX_NAME, MAX_CODE, MAX_PASSWORD = 300, 100, 1_000
+MAX_ID, MOST_ENDED = 1_500, 100
+FURTHER = ("totp", "recovery", "mail", "sms")
+
+
+@router.get("")
+async def show_begin(page: ThisPage, over: bool = False) -> Response:
+    return _begin_page(page, is_over=over)
+
+
+def _begin_page(
+    page: Page, status: int = 200, fault: str = "", *, said: str = "", way: str = "mail", is_over: bool = False
+) -> Response:
+    ways = ("mail", "sms") if page.request.app.state.settings.has_sms else ("mail",)
+    return _render(
+        page, "auth/password_reset.html", status, fault=fault, said=said, way=way, ways=ways, is_over=is_over
+    )
+
+
+@router.post("")
+async def begin(page: ThisPage) -> Response:
+    posted = await page.form()
+    said, way = text_in(posted, "name")[:MAX_NAME], text_in(posted, "way")[:10] or "mail"
+    device = page.cookies.read(page.request, DEVICE)
+    try:
+        secret, browser = await ask_for_code(page, identity.begin_recovery, said, way, page.say.language, device)
+    except (InvalidInput, TooManyAttempts) as error:
+        return _begin_page(page, _status(error), _said(page, error), said=said, way=way)
+    response = RedirectResponse(f"/recover/code?way={'sms' if way == 'sms' else 'mail'}", 303)
+    page.cookies.set(response, RECOVERY, secret, RECOVERY_SECONDS)
+    return keep_browser(page, response, browser)
+
+
+@router.get("/code")
+async def show_code(page: ThisPage, way: str = "mail") -> Response:
+    return _code_page(page, way) if _secret(page) else _begin_anew()
+
+
+def _code_page(page: Page, way: str, status: int = 200, fault: str = "") -> Response:
+    return _render(page, "auth/password_reset_code.html", status, fault=fault, way="sms" if way == "sms" else "mail")
+
+
+@router.post("/code")
+async def prove(page: ThisPage, way: str = "mail") -> Response:
+    code = _code(await page.form())
+    try:
+        await page.rpc.call(identity.prove_recovery, _secret(page), code)
+    except NotFound:
+        return _begin_anew()
+    except (InvalidInput, TooManyAttempts) as error:
+        return _code_page(page, way, _status(error), _said(page, error))
+    return RedirectResponse("/recover/proofs", 303)
+
+
+@router.get("/proofs")
+async def show_proofs(page: ThisPage) -> Response:
+    return await _proofs_page(page)
+
+
+async def _proofs_page(page: Page, status: int = 200, fault: str = "", at: str = "") -> Response:
+    try:
+        known = await page.rpc.call(identity.get_recovery, _secret(page))
+    except NotFound:
+        return _begin_anew()
+    if not known["wait_seconds"]:
+        return RedirectResponse("/recover/password", 303)
+    hours = -(-known["wait_seconds"] // 3_600)
+    return _render(page, "auth/password_reset_proofs.html", status, known=known, hours=hours, fault=fault, at=at)
+
+
+@router.post("/proofs/code")
+async def send_other_code(page: ThisPage) -> Response:
+    try:
+        _, browser = await ask_for_code(page, identity.send_other_recovery_code, _secret(page))
+    except NotFound:
+        return _begin_anew()
+    except TooManyAttempts as error:
+        return await _proofs_page(page, 429, _said(page, error), "other")
+    return keep_browser(page, RedirectResponse("/recover/proofs", 303), browser)
+
+
+@router.post("/proofs")
+async def prove_further(page: ThisPage) -> Response:
+    posted = await page.form()
+    kind = text_in(posted, "kind")
+    try:
+        known = await page.rpc.call(identity.prove_recovery_further, _secret(page), kind[:20], _code(posted))
+    except NotFound:
+        return _begin_anew()
+    except (InvalidInput, TooManyAttempts) as error:
+        return await _proofs_page(page, _status(error), _said(page, error), kind if kind in FURTHER else "")
+    return RedirectResponse("/recover/proofs" if known["wait_seconds"] else "/recover/password", 303)
+
+
+@router.post("/wait")
+async def wait(page: ThisPage) -> Response:
+    try:
+        waits = await page.rpc.call(identity.wait_for_recovery, _secret(page))
+    except NotFound:
+        return _begin_anew()
+    if waits["ready_at"] is None:
+        return RedirectResponse("/recover/password", 303)
+    response = _render(page, "auth/password_reset_waiting.html", ready_at=waits["ready_at"], way=waits["way"])
+    page.cookies.delete(response, RECOVERY)
+    return response
+
+
+@router.get("/wait")
+async def return_from_wait() -> Response:
+    """Redirect to the waiting page. This address is only meant for posts. Browsers also open it with GET if somebody
+    reloads the page that answered a post, or reads that page in another language."""
+    return RedirectResponse("/recover", 303)
+
+
+@router.get("/password")
+async def show_password(page: ThisPage) -> Response:
+    try:
+        known = await page.rpc.call(identity.get_recovery, _secret(page))
+    except NotFound:
+        return _begin_anew()
+    return _password_page(page, "/recover/password", known)
+
+
+def _password_page(
+    page: Page,
+    action: str,
+    known: dict[str, Any] | None,
+    code: str = "",
+    faults: dict[str, str] | None = None,
+    ended: Collection[str] | None = None,
+) -> Response:
+    """Answer with the form for the new password. It also lists what else gives access to the account (`remains`),
+    and the person ticks what they do not know. `ended` is what they have ticked, if they have already sent the form."""
+    remains = (known or {}).get("remains", [])
+    if ended is None:
+        ended = [each["id"] for each in remains if each.get("is_doubtful")]
+    values = {"action": action, "code": code, "faults": faults or {}, "remains": remains, "ended": ended}
+    return _render(page, "auth/password_reset_password.html", 422 if faults else 200, **values)
+
+
+@router.post("/password")
+async def set_password(page: ThisPage) -> Response:
+    return await _set_password(page, "/recover/password", _secret(page))
+
+
+@router.get("/link")
+async def show_link(page: ThisPage) -> Response:
+    return _link_page(page)
+
+
+def _link_page(page: Page, status: int = 200, fault: str = "") -> Response:
+    return _render(page, "auth/password_reset_link.html", status, fault=fault)
+
+
+@router.post("/link")
+async def take_code(page: ThisPage) -> Response:
+    """Take the code that somebody has typed in order to recover their account. They have it from a text message or from
+    a clerk."""
+    return await _open_link(page, _code(await page.form()))
+
+
+@router.get("/link/{code}")
+async def open_link(page: ThisPage, code: str) -> Response:
+    return await _open_link(page, code[:MAX_CODE])
+
+
+async def _open_link(page: Page, code: str) -> Response:
+    try:
+        known = await page.rpc.call(identity.get_recovery_link, code)
+    except NotFound:
+        return _link_page(page, 404, page.say("recover.no-link"))
+    except TooManyAttempts as error:
+        return _link_page(page, 429, _said(page, error))
+    # from here on, the code is a posted field of the form, and no longer in an address
+    return _password_page(page, "/recover/link/password", known, code)
+
+
+@router.post("/link/password")
+async def set_password_by_link(page: ThisPage) -> Response:
+    code = _code(await page.form())
+    return await _set_password(page, "/recover/link/password", code, is_link=True)
+
+
+async def _set_password(page: Page, action: str, proof: str, *, is_link: bool = False) -> Response:
+    posted = await page.form()
+    # keep spaces as they were typed: `identity` handles them
+    new, again = (str(posted.get(name, "")) for name in ("password", "again"))
+    finish = identity.finish_recovery_by_link if is_link else identity.finish_recovery
+    ended = [str(each)[:MAX_ID] for each in posted.getlist("ended")][:MOST_ENDED]
+    more: list[Any] = [ended] if ended else []
+    try:
+        _require_possible(new, again)
+        known_as = page.cookies.read(page.request, DEVICE)
+        device = await page.rpc.call(finish, proof, new, known_as, *more)
+    except NotFound:
+        return _link_page(page, 404, page.say("recover.no-link")) if is_link else _begin_anew()
+    except TooManyAttempts as error:
+        return _link_page(page, 429, _said(page, error))
+    except InvalidInput as invalid:
+        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in invalid.faults}
+        known = await _known_again(page, proof, is_link=is_link)
+        return _password_page(page, action, known, proof if is_link else "", faults, ended)
+    response = RedirectResponse("/recover/done", 303)
+    page.cookies.delete(response, RECOVERY)
+    page.cookies.set(response, DEVICE, device, DEVICE_SECONDS)
+    return response
+
+
+async def _known_again(page: Page, proof: str, *, is_link: bool) -> dict[str, Any] | None:
+    try:
+        return await page.rpc.call(identity.get_recovery_link if is_link else identity.get_recovery, proof)
+    except (NotFound, TooManyAttempts):
+        # the recovery has just ended. The person is told so when they send the form again
+        return None
+
+
+def _require_possible(new: str, again: str) -> None:
+    if len(new) > MAX_PASSWORD or "\x00" in new:
+        raise InvalidInput([Fault(pointer="/password", rule="maxLength", value=MAX_PASSWORD)])
+    if without_blanks_around(new) != without_blanks_around(again):
+        raise InvalidInput([Fault(pointer="/again", rule="password", value="again")])
+
+
+@router.get("/done")
+async def show_done(page: ThisPage) -> Response:
+    return _render(page, "auth/password_reset_done.html")
+
+
+def _render(page: Page, template: str, status: int = 200, **values: Any) -> Response:
+    """Answer with a page of the recovery. It has a link to the sign-in, which then leads to the page that the person
+    originally wanted."""
+    onward = page.request.query_params.get("next") or unquote(page.cookies.read(page.request, ONWARD) or "")
+    response = page.render(template, status, sign_in=sign_in_address(onward), **values)
+    if local_path(onward) != "/":
+        page.cookies.set(response, ONWARD, quote(onward, safe=""), RECOVERY_SECONDS)
+    return response
+
+
+def _secret(page: Page) -> str:
+    return page.cookies.read(page.request, RECOVERY) or ""
+
+
+def _code(posted: FormData) -> str:
+    return text_in(posted, "code")[:MAX_CODE]
+
+
+def _begin_anew() -> Response:
+    return RedirectResponse("/recover?over=1", 303)
+
+
+def _said(page: Page, error: InvalidInput | TooManyAttempts) -> str:
+    if isinstance(error, TooManyAttempts):
+        return page.say("recover.too-many", minutes=-(-int(error.args[0]) // 60))
+    return sentence(error.faults[0], page.say)
+
+
+def _status(error: Exception) -> int:
+    return 429 if isinstance(error, TooManyAttempts) else 422

@@ -1,0 +1,214 @@
+"""The bulletins of a department, for its officers: drafts, their preview, and the actions for each bulletin."""
+
+from __future__ import annotations
+
+import re
+import uuid
+from typing import Annotated, Any
+from uuid import UUID
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import BulletinActionNotAllowed, BulletinChanged, InvalidInput, NotFound, ServiceError
+from contracts.files import BULLETIN_TYPES, MAX_BYTES, PICTURES, accepted
+from gateway.i18n import LANGUAGES
+from gateway.input_limits import MOST_AT_ONCE
+from gateway.pages.bulletins import form
+from gateway.pages.bulletins.public import A_PAGE, KINDS
+from gateway.pages.documents.attachments import size
+from gateway.problems import problem_of
+from gateway.rpc_methods import notify
+from gateway.usecases.bulletin_feed import language_of
+from gateway.usecases.bulletin_files import with_addresses
+from gateway.web.confirm_page import Question, ask_first, fields_of, is_left, is_sure
+from gateway.web.edit_conflicts import READ, Both, compare, marks_of, revision_in, show_unsaved
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/department/bulletins")
+
+HERE = "/department/bulletins"
+_EDITED = re.compile(rf"{HERE}/([0-9a-f-]{{36}})/edit")
+_OTHER_TYPES = tuple(kind.upper() for kind in BULLETIN_TYPES if kind not in PICTURES)
+LOST = {
+    "withdraw": ("sure.withdraw-bulletin", "sure.withdraw-bulletin-ends"),
+    "discard": ("sure.discard-bulletin", "sure.discard-bulletin-ends"),
+}
+"""Actions after which the public can no longer read the text, or after which it no longer exists. Each has the keys of
+the question that the page asks first."""
+CHOSEN_KINDS = tuple(kind for kind in KINDS if kind != "change")
+
+
+@router.get("")
+async def show_list(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
+    found = await page.call_as_oneself(notify.list_department_bulletins, cursor, A_PAGE)
+    return page.render("bulletins/department_bulletins.html", found=found)
+
+
+@router.get("/new")
+async def show_new(page: ThisPage) -> Response:
+    # if a form is shown again with what was typed, it keeps the id of its draft
+    begun = _EDITED.fullmatch(page.unsent.sent_to) if page.unsent else None
+    # the form contains the new bulletin's id, so that sending the form twice creates one bulletin
+    return await _empty_page(page, begun[1] if begun else str(uuid.uuid4()))
+
+
+async def _empty_page(page: Page, bulletin: str) -> Response:
+    # this call also checks the permission: nobody should fill in a form that they may not send
+    found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
+    empty = form.empty()
+    return _form_page(page, bulletin, 0, Both(empty), found["sites"], marks=marks_of(empty))
+
+
+@router.get("/{bulletin:uuid}")
+async def show_draft(page: ThisPage, bulletin: UUID) -> Response:
+    return await draft_page(page, bulletin)
+
+
+@router.post("/{bulletin:uuid}")
+async def act(page: ThisPage, bulletin: UUID) -> Response:
+    posted = await page.form()
+    action, reason = text_in(posted, "action"), text_in(posted, "reason")
+    if is_left(posted):
+        return await draft_page(page, bulletin, reason=reason)
+    if action in LOST and not is_sure(posted):
+        return await _ask_before_losing(page, bulletin, action, posted)
+    try:
+        await page.call_as_oneself(notify.act_on_bulletin, str(bulletin), action, revision_in(posted) or 0, reason)
+    except InvalidInput as invalid:
+        faults = form.faults_at(invalid.faults, {}, page.say)
+        return await draft_page(page, bulletin, faults, reason=reason)
+    except BulletinChanged:
+        # the text has changed since the officer read it and decided
+        fault = page.say("problem.bulletin-changed.detail")
+        return await draft_page(page, bulletin, {"actions": fault}, 412, reason=reason)
+    then = {"discard": "", "correct": f"/{bulletin}/edit"}.get(action, f"/{bulletin}")
+    return RedirectResponse(HERE + then, 303)
+
+
+async def _ask_before_losing(page: Page, bulletin: UUID, action: str, posted: FormData) -> Response:
+    reason = text_in(posted, "reason")
+    if action == "withdraw" and not reason:
+        return await draft_page(page, bulletin, {"reason": page.say("refusal.reason-needed")})
+    shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
+    title, ends = LOST[action]
+    return ask_first(
+        page,
+        Question(
+            title=page.say(title, name=shown["texts"][language_of(shown["texts"], page.say)]["title"]),
+            told=page.say("sure.withdraw-bulletin-told"),
+            reason=reason,
+            ends=[page.say(ends)],
+            button=page.say(f"bulletins-staff.{action}"),
+            keep=page.say("sure.go-back"),
+            address=f"{HERE}/{bulletin}",
+            fields=fields_of(posted),
+        ),
+    )
+
+
+@router.get("/{bulletin:uuid}/edit")
+async def show_form(page: ThisPage, bulletin: UUID) -> Response:
+    try:
+        shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
+    except NotFound:
+        if page.unsent is None:
+            raise
+        # the first attempt to save had a fault, so there is no draft yet
+        return await _empty_page(page, str(bulletin))
+    if "save" not in shown["actions"]:
+        return RedirectResponse(f"{HERE}/{bulletin}", 303)
+    typed = form.typed_of(shown, page.request.app.state.zone)
+    return _form_page(page, str(bulletin), shown["revision"], Both(typed), shown["sites"], marks=marks_of(typed))
+
+
+@router.post("/{bulletin:uuid}/edit")
+async def save(page: ThisPage, bulletin: UUID) -> Response:
+    posted = await page.form()
+    typed, revision = form.typed_in(posted), revision_in(posted) or 0
+    fields = form.fields_of(typed, page.request.app.state.zone)
+    try:
+        await page.call_as_oneself(notify.save_bulletin, str(bulletin), revision, fields)
+    except InvalidInput as invalid:
+        faults = form.faults_at(invalid.faults, fields, page.say)
+        found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
+        marks = text_in(posted, READ)
+        return _form_page(page, str(bulletin), revision, Both(typed), found["sites"], faults, marks=marks)
+    except BulletinChanged:
+        return await _show_changed(page, bulletin, typed, posted)
+    except (BulletinActionNotAllowed, NotFound) as error:
+        # a colleague has submitted or deleted the draft
+        return _show_unsaved(page, bulletin, typed, error)
+    return RedirectResponse(f"{HERE}/{bulletin}", 303)
+
+
+async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], posted: FormData) -> Response:
+    """Save a bulletin that others have changed since its form was opened. If they have changed texts, do not save it,
+    but show what was typed beside what they have saved. If they have changed only files, save it."""
+    shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
+    zone = page.request.app.state.zone
+    now = form.typed_of(shown, zone)
+    both = compare(typed, now, posted)
+    if both.changed:
+        if "kind" in both.theirs:
+            both.theirs["kind"] = page.say.word("bulletin-kind", now["kind"])
+        return _form_page(page, str(bulletin), shown["revision"], both, shown["sites"], marks=marks_of(now))
+    fields = form.fields_of(typed, zone)
+    await page.call_as_oneself(notify.save_bulletin, str(bulletin), shown["revision"], fields)
+    return RedirectResponse(f"{HERE}/{bulletin}", 303)
+
+
+def _show_unsaved(page: Page, bulletin: UUID, typed: dict[str, str], error: ServiceError) -> Response:
+    names = [f"{part}-{language}" for language in LANGUAGES for part in ("title", "text")]
+    texts = [(form.label_of(name, page.say), typed[name]) for name in names]
+    is_there = isinstance(error, BulletinActionNotAllowed)
+    why = page.say("meanwhile.draft-gone")
+    return show_unsaved(page, problem_of(error).status, why, texts, f"{HERE}/{bulletin}" if is_there else HERE)
+
+
+@router.post("/{bulletin:uuid}/posts/{post:uuid}")
+async def act_on_post(page: ThisPage, bulletin: UUID, post: UUID) -> Response:
+    action = text_in(await page.form(), "action")
+    await page.call_as_oneself(notify.act_on_bulletin_post, str(bulletin), str(post), action)
+    return RedirectResponse(f"{HERE}/{bulletin}#posts", 303)
+
+
+async def draft_page(
+    page: Page, bulletin: UUID, faults: dict[str, str] | None = None, status: int = 422, **typed: str
+) -> Response:
+    """Answer with the page of a bulletin for its department. `faults` has the faults by the ids of their fields, and
+    `typed` what was typed into the fields."""
+    shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
+    values: dict[str, Any] = {
+        "bulletin": with_addresses(shown, HERE),
+        "language": language_of(shown["texts"], page.say),
+        "post_to": [page.say.word("bulletin-site", site) for site in shown["post_to"]],
+        "typed": {"reason": "", "description": ""} | typed,
+        "accept": accepted(BULLETIN_TYPES),
+        "types": ", ".join((page.say("document.any-picture"), *_OTHER_TYPES)),
+        "most": MAX_BYTES // 2**20,
+        "most_at_once": MOST_AT_ONCE,
+    }
+    return page.render(
+        "bulletins/department_bulletin.html", status if faults else 200, faults=faults or {}, size=size, **values
+    )
+
+
+def _form_page(
+    page: Page,
+    bulletin: str,
+    revision: int,
+    both: Both,
+    sites: list[str],
+    faults: dict[str, str] | None = None,
+    *,
+    marks: str,
+) -> Response:
+    """Answer with the form of a bulletin. `sites` are other sites where the bulletin can be posted. `marks` are
+    checksums of its fields as they are saved in this `revision`."""
+    values: dict[str, Any] = {"bulletin": bulletin, "revision": revision, "typed": both.typed, "faults": faults or {}}
+    status = 412 if both.changed else 422 if faults else 200
+    labels = {name: form.label_of(name, page.say) for name in both.changed}
+    values |= {"changed": both if labels else None, "labels": labels, "marks": marks}
+    return page.render("bulletins/bulletin_form.html", status, kinds=CHOSEN_KINDS, sites=sites, **values)

@@ -1,0 +1,110 @@
+"""The form of a bulletin: converts what was typed to the fields that `notify` takes, and back."""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from starlette.datastructures import FormData
+
+from contracts.errors import Fault
+from gateway.i18n import LANGUAGES, Catalogue
+from gateway.problems import sentence
+from gateway.web.page import text_in
+
+LINKS = ("picture", "video", "attachment")
+SITES = ("wechat", "weibo")
+PLAIN = ("kind", "region", "items", "topics", "publish_at")
+FIELDS = (
+    *(f"{part}-{language}" for language in LANGUAGES for part in ("title", "text")),
+    *PLAIN,
+    *LINKS,
+    *(f"post-{site}" for site in SITES),
+)
+
+_BETWEEN_CODES = re.compile(r"[\s,，、;；]+")
+_BETWEEN_TOPICS = re.compile(r"\s*[\n,，、;；]\s*")
+
+
+def typed_in(posted: FormData) -> dict[str, str]:
+    return {name: text_in(posted, name) for name in FIELDS}
+
+
+def empty() -> dict[str, str]:
+    return dict.fromkeys(FIELDS, "")
+
+
+def typed_of(bulletin: dict[str, Any], zone: ZoneInfo) -> dict[str, str]:
+    """Return a saved bulletin as texts for the fields of the form."""
+    typed = empty() | {"kind": bulletin["kind"], "region": bulletin["region"] or ""}
+    for language, said in bulletin["texts"].items():
+        typed |= {f"{part}-{language}": text for part, text in said.items()}
+    for link in bulletin["links"]:
+        typed[link["kind"]] += f"{link['url']} {link['name']}".strip() + "\n"
+    typed |= {f"post-{site}": "1" for site in bulletin["post_to"]}
+    typed["items"] = ", ".join(item["code"] for item in bulletin["items"])
+    typed["topics"] = ", ".join(bulletin["topics"])
+    if bulletin["publish_at"]:
+        typed["publish_at"] = f"{datetime.fromisoformat(bulletin['publish_at']).astimezone(zone):%Y-%m-%dT%H:%M}"
+    return typed
+
+
+def label_of(name: str, say: Catalogue) -> str:
+    """Return the label that a field has in the form of a bulletin."""
+    part, _, more = name.partition("-")
+    if part in ("title", "text"):
+        return f"{say(f'bulletins-staff.field-{part}')} ({LANGUAGES[more]})"
+    if part == "post":
+        return f"{say('bulletins-staff.post-to')} {say.word('bulletin-site', more)}"
+    labels = {"kind": "bulletins.kind", "items": "bulletin.services"} | {
+        link: f"bulletin.links-{link}" for link in LINKS
+    }
+    return say(labels.get(name, f"bulletins-staff.field-{name}"))
+
+
+def fields_of(typed: dict[str, str], zone: ZoneInfo) -> dict[str, Any]:
+    texts = {language: {part: typed[f"{part}-{language}"] for part in ("title", "text")} for language in LANGUAGES}
+    return {
+        "kind": typed["kind"],
+        "region": typed["region"],
+        "texts": texts,
+        "items": [code for code in _BETWEEN_CODES.split(typed["items"]) if code],
+        "topics": [topic for topic in _BETWEEN_TOPICS.split(typed["topics"]) if topic],
+        "links": [_link(kind, line) for kind in LINKS for line in typed[kind].splitlines() if line.strip()],
+        "post_to": [site for site in SITES if typed[f"post-{site}"]],
+        "publish_at": _moment(typed["publish_at"], zone),
+    }
+
+
+def faults_at(faults: list[Fault], fields: dict[str, Any], say: Catalogue) -> dict[str, str]:
+    """Return what is wrong with the bulletin, in words, by the ids of the form's fields."""
+    at: dict[str, str] = {}
+    for fault in faults:
+        at.setdefault(_field_of(fault["pointer"], fields), sentence(fault, say))
+    return at
+
+
+def _field_of(pointer: str, fields: dict[str, Any]) -> str:
+    _, name, *rest = pointer.split("/")
+    if name == "texts":
+        return f"{rest[1]}-{rest[0]}" if len(rest) > 1 else f"title-{next(iter(LANGUAGES))}"
+    if name == "links":
+        return str(fields["links"][int(rest[0])]["kind"]) if rest else LINKS[0]
+    return name
+
+
+def _link(kind: str, line: str) -> dict[str, str]:
+    url, _, name = line.strip().partition(" ")
+    return {"kind": kind, "url": url, "name": name.strip()}
+
+
+def _moment(typed: str, zone: ZoneInfo) -> str:
+    """Convert a time that was typed into the form. A browser sends it without a time zone, so add that of the region.
+    Return a text that is not a time unchanged: `notify` says what is wrong with it."""
+    try:
+        moment = datetime.fromisoformat(typed)
+        return (moment if moment.tzinfo else moment.replace(tzinfo=zone)).isoformat()
+    except ValueError:
+        return typed

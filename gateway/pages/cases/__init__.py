@@ -1,0 +1,1 @@
+"""The case page, case lists and progress."""

@@ -1,0 +1,64 @@
+"""Good wishes at the top of a case's page after a recent approval."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, Final
+
+from chassis.util import clock
+from gateway.i18n import Catalogue
+from gateway.pages.cases.next_step import is_replaced
+
+_LATELY: Final = timedelta(days=30)
+"""How long after an approval the page shows good wishes. People who open the case later want to see its present
+state."""
+
+_NEUTRAL: Final = frozenset({"death", "illness", "health", "law", "marriage", "family"})
+"""Themes of items for which good wishes may be wrong, because people may apply after something sad has happened. For
+example, a divorce belongs to the theme `marriage`."""
+
+_RULING: Final = "ruling"
+"""The kind of service item in which one party wins and another one loses. Good wishes would be wrong there."""
+
+_MOMENTS: Final = (
+    ("child-registration", {"child", "registration"}, "baby"),
+    ("child", {"child"}, "baby"),
+    ("business", {"business"}, "convenience-store"),
+    ("moving", {"moving"}, "house-with-garden"),
+    ("other", set[str](), "party-popper"),
+)
+"""The kinds of good news. Each row has the name of its text (`good.<name>`), the themes that the service item must
+have, and the picture. The first row that fits is used."""
+
+
+@dataclass(frozen=True, slots=True)
+class GoodNews:
+    title: str
+    picture: str
+
+
+def good_news(file: dict[str, Any], say: Catalogue) -> GoodNews | None:
+    """Return good wishes for the page of a case, or `None` where they would be wrong, for example after a death, or if
+    the result was revoked or replaced."""
+    item, themes = file["item"], frozenset(file["item"].get("themes", ()))
+    turns = [entry for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
+    if file["case"]["decision"] != "approved" or not turns or turns[-1]["event"] != "case.approved":
+        return None
+    if is_replaced(file):
+        return None
+    if clock.now() - datetime.fromisoformat(turns[-1]["at"]) > _LATELY:
+        return None
+    if own := item.get("wishes", {}).get("granted"):
+        # the department has a text of its own
+        return GoodNews(say.pick(own), _picture_of(themes))
+    # a theme about health is no bad news if it is about a child, such as insurance for a newborn
+    is_sad = "death" in themes or (themes & _NEUTRAL and "child" not in themes)
+    if is_sad or item["kind"] == _RULING or not item.get("result"):
+        return None
+    name = next(name for name, needed, _ in _MOMENTS if needed <= themes)
+    return GoodNews(say(f"good.{name}", result=say.pick(item["result"]["name"])), _picture_of(themes))
+
+
+def _picture_of(themes: frozenset[str]) -> str:
+    return next(drawn for _, needed, drawn in _MOMENTS if needed <= themes)

@@ -1,0 +1,87 @@
+"""The fields that an officer fills in when approving a case: what its result says besides the applicant's answers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+
+from contracts import typed
+from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
+from gateway.certificates.texts import granted_in_words
+from gateway.i18n import Catalogue
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, text_in
+
+SENT: Final = "_granted"
+"""The name of a hidden field. A page that has it asks for everything that the result needs. Its value is `1`, and then
+the names of the fields whose answer is yes or no."""
+APPROVALS: Final = ("approve", "accept_and_approve")
+CONFIRM: Final = "granted"
+"""The query parameter that makes the page after an approval repeat what was granted. The values are not in the URL."""
+_OURS: Final = "granted."
+_POINTER: Final = "/granted/"
+_NUMBER: Final = "x-number"
+_YES_OR_NO: Final = {"true": True, "false": False}
+
+
+def form_of(file: Mapping[str, Any], posted: FormData, say: Catalogue, faults: Iterable[Fault] = ()) -> FilledForm:
+    """Return the fields with what was typed, and with the faults that `cases` has found in it. The form may be empty.
+    In a reopened case it begins with what was granted before.
+
+    All names begin with `granted.`, because the page has the fields of other actions, too.
+    """
+    described = file["item"].get("result", {}).get("granted", {})
+    fields = {
+        f"{_OURS}{name}": field for name, field in described.get("properties", {}).items() if _NUMBER not in field
+    }
+    needed = [f"{_OURS}{name}" for name in described.get("required", ())]
+    examples = {name: field["examples"][0] for name, field in fields.items() if field.get("examples")}
+    schema = {"type": "object", "properties": fields, "required": needed}
+    form = {"form": schema, "layout": [{"title": {}, "fields": list(fields)}], "example": examples}
+    named = [fault | {"pointer": fault["pointer"].replace(_POINTER, f"/{_OURS}", 1)} for fault in faults]
+    if SENT not in posted and (before := file.get("granted_before")):
+        content = {f"{_OURS}{name}": value for name, value in before.items() if f"{_OURS}{name}" in fields}
+        return FilledForm.filled(form, content, say).with_faults(named)
+    return FilledForm.posted(form, posted, say).with_faults(named)
+
+
+def mark_of(item: Mapping[str, Any]) -> str:
+    """Return the value of the hidden field `SENT`."""
+    fields: Mapping[str, Any] = item.get("result", {}).get("granted", {}).get("properties", {})
+    return " ".join(("1", *(name for name, field in fields.items() if field["type"] == "boolean")))
+
+
+def granted_in(posted: FormData) -> dict[str, Any] | None:
+    """Return what was typed into these fields, or `None` for a page that was opened before an upgrade. `cases` checks
+    it."""
+    if SENT not in posted:
+        return None
+    decided = text_in(posted, SENT).split()
+    typed = {name.removeprefix(_OURS): text_in(posted, name) for name in names_in(posted)}
+    return {name: _YES_OR_NO.get(text, text) if name in decided else text for name, text in typed.items() if text}
+
+
+def names_in(posted: FormData) -> list[str]:
+    return [name for name in posted if name.startswith(_OURS)]
+
+
+def is_wrong(faults: Iterable[Fault]) -> bool:
+    return any(fault["pointer"].startswith(_POINTER) for fault in faults)
+
+
+async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:
+    """Return the case that the officer has just approved, and what was granted as titles and texts. Only the page after
+    such an approval makes this call."""
+    query = page.request.query_params
+    number = query.get("before", "")
+    if CONFIRM not in query or not typed.is_case_number(number):
+        return None
+    try:
+        result = await page.call(cases.get_result, number)
+    except (NotFound, NotPermitted, ServiceUnavailable):
+        # the page is of use without it
+        return None
+    return (number, granted_in_words(result, page.say)) if result["decision"] == "approved" else None

@@ -1,0 +1,217 @@
+"""Lists of cases, for citizens their own and for officers those of their department. They can be filtered, searched and
+downloaded."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import AsyncIterator, Callable
+from typing import Annotated, Any, Final
+from urllib.parse import urlencode
+
+from fastapi import APIRouter, Depends, Query
+from starlette.responses import RedirectResponse, Response, StreamingResponse
+
+from contracts import typed
+from contracts.actors import CHANNELS
+from contracts.errors import InvalidInput
+from gateway.api.cases.case_filters import Asked, CasesAsked
+from gateway.auth.channels import KIOSK_PLACE
+from gateway.exports import cases_csv as rows
+from gateway.exports import cases_xlsx
+from gateway.exports.spreadsheets import MEDIA_TYPE
+from gateway.files.download_names import of_today
+from gateway.files.xlsx import workbooks
+from gateway.pages.cases import search as person_cases
+from gateway.pages.cases import todo_links
+from gateway.problems import sentence
+from gateway.rpc_methods import cases
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/cases")
+
+A_PAGE: Final = 20
+EMPTY: Final[dict[str, Any]] = {"items": [], "next": None}
+
+# in the order of the menu; `approved` and `refused` are for closed cases
+OPEN: Final = ("submitted", "accepted", "provisionally_accepted", "correction_requested", "suspended")
+ENDED: Final = ("approved", "refused", "not_accepted", "withdrawn", "lapsed")
+DUE: Final = ("running", "due_soon", "overdue", "escalated", "stopped", "none")
+ASSIGNED: Final = ("me", "nobody", "colleague")
+SORTS: Final = ("filed", "limit")
+
+FILTERS: Final = (
+    *("q", "status", "item", "department", "region", "channel", "handler", "assigned", "due", "from", "until", "sort"),
+    *("reference", "found"),
+)
+_NUMBERED: Final = re.compile(r"[0-9]{4}|^[0-9a-z]{5}-?[0-9a-z]{5}$|[0-9a-z]{4}-[0-9a-z]{4}-", re.IGNORECASE)
+"""Matches what may be a number or a code, and not only the name of a service."""
+
+Cursor = Annotated[str | None, Query(max_length=200)]
+
+
+async def _single_values(asked: CasesAsked) -> Asked:
+    """Return the filters of the list with a single value each, since the page's form has one field for each. If a
+    filter has several values, take the last one."""
+    return Asked({name: value[-1] if isinstance(value, tuple) else value for name, value in asked.items()})
+
+
+PageAsked = Annotated[Asked, Depends(_single_values)]
+
+
+@router.get("")
+async def list_cases(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
+    """Show a list of cases. Citizens get their cases sorted by what they have to do. Staff, and people who search or
+    filter, get a single list."""
+    if page.place is KIOSK_PLACE or (not asked and cursor is None and not is_staff(page)):
+        return await _show_by_state(page)
+    # this list makes an officer a possible assignee, so colleagues need the name
+    named = {"name": page.signed_in.name} if is_staff(page) else {}
+    try:
+        found, faults, status = await page.call(cases.list_cases, cursor, A_PAGE, dict(asked), **named), {}, 200
+    except InvalidInput as error:
+        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in error.faults}
+        found, status = EMPTY, 422
+    shown: dict[str, Any] = {"cases": found, "groups": groups_of(found["items"]), "asked": asked, "faults": faults}
+    shown["found"] = _finding(page, asked["found"]) if "found" in asked and not faults else None
+    return page.render("cases/cases.html", status, **shown, **_choices(page))
+
+
+@router.post("")
+async def search(page: ThisPage) -> Response:
+    """Find cases by what staff have typed into the search box of the list. They post it, because it may be the number
+    of a person, which must not be in an address. Words and filters lead to the list that they choose."""
+    posted = await page.form()
+    asked = {name: said for name in FILTERS if (said := text_in(posted, name).strip())}
+    chosen = f"{page.place.base}/cases{'?' if asked else ''}{urlencode(asked)}"
+    if is_staff(page) and _NUMBERED.search(typed.compact(asked.get("q", ""))):
+        return await person_cases.find(page, asked["q"], otherwise=chosen)
+    return RedirectResponse(chosen, 303)
+
+
+async def _show_by_state(page: Page) -> Response:
+    own, _ = await asyncio.gather(page.call(cases.list_by_state), page.count_unread())
+    return page.render(
+        "kiosk/cases.html" if page.place is KIOSK_PLACE else "cases/my_cases.html",
+        waiting=todo_links.with_addresses(own["waiting"], page.place.base),
+        under_way=own["under_way"] | {"groups": groups_of(own["under_way"]["items"])},
+        done=own["done"],
+        asked={},
+        faults={},
+        **_choices(page),
+    )
+
+
+def groups_of(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Group a list of cases, so that the parts of a joint case are together. The group is at the place of its newest
+    part.
+
+    Each group is `{"joint", "cases"}`. A case that is not part of a joint case has a group of its own, with `None` as
+    `joint`.
+    """
+    groups: list[dict[str, Any]] = []
+    of_joint: dict[str, dict[str, Any]] = {}
+    for case in found:
+        joint = case["joint_case"]
+        if joint is not None and joint["number"] in of_joint:
+            of_joint[joint["number"]]["cases"].append(case)
+            continue
+        group = {"joint": joint, "cases": [case]}
+        groups.append(group)
+        if joint is not None:
+            of_joint[joint["number"]] = group
+    return groups
+
+
+def is_staff(page: Page) -> bool:
+    """Return whether the visitor is staff, so that the list has the cases of citizens and not their own."""
+    return not _is_own(page) and (page.actor.has_role("officer") or page.actor.has_role("clerk"))
+
+
+def _is_own(page: Page) -> bool:
+    return page.place.name != "web" or page.acting is not None
+
+
+def _choices(page: Page) -> dict[str, Any]:
+    actor = page.actor
+    return {
+        "is_staff": is_staff(page),
+        "may_export": not _is_own(page) and (actor.has_role("officer") or actor.has_role("operator")),
+        "choices": {
+            "open": OPEN,
+            "ended": ENDED,
+            "due": DUE,
+            "assigned": ASSIGNED,
+            "channel": CHANNELS,
+            "sort": SORTS,
+        },
+    }
+
+
+@router.get("/export")
+async def show_files(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
+    """Show the page for downloading the list of cases. If there are more rows than one file can have, it links to the
+    next file."""
+    end = (await page.call(cases.get_end_of_case_rows, dict(asked), cursor))["next"]
+    this, following = {**asked, "cursor": cursor}, {**asked, "cursor": end}
+    return page.render(
+        "cases/cases_export.html",
+        asked=asked,
+        is_further=cursor is not None,
+        files=urlencode({name: value for name, value in this.items() if value}),
+        following=f"/cases/export?{urlencode(following)}" if end else None,
+        shown=_said(page, asked),
+    )
+
+
+def _said(page: Page, asked: Asked) -> list[tuple[str, str]]:
+    """Return the label and the value of each chosen filter in words."""
+    families = {"status": "status", "channel": "channel", "due": "due-filter", "assigned": "assigned", "sort": "sort"}
+    labels = {"from": "since"}
+    return [
+        (
+            page.say(f"cases-filter.{labels.get(name, name)}"),
+            _finding(page, value) if name == "found" else _word(page, families.get(name), value),
+        )
+        for name, value in asked.items()
+    ]
+
+
+def _finding(page: Page, key: str) -> str:
+    """Return in words what went wrong with the cases of a list, and in which month."""
+    month, kind, *_ = key.split(".")
+    return f"{page.say.month(month)} · {page.say(f'cases-filter.found-{kind}')}"
+
+
+def _word(page: Page, family: str | None, value: str) -> str:
+    if family is None:
+        return value
+    if value in ("open", "ended"):
+        return page.word("cases-states", value)
+    return page.word(family, value)
+
+
+@router.get("/export.xlsx", dependencies=[MayBeSaved])
+async def export_workbook(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
+    return await _export(page, asked, cursor, cases_xlsx.written, workbooks.MEDIA_TYPE, "xlsx")
+
+
+@router.get("/export.csv", dependencies=[MayBeSaved])
+async def export_cases(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
+    return await _export(page, asked, cursor, rows.written, MEDIA_TYPE, "csv")
+
+
+async def _export(
+    page: Page,
+    asked: Asked,
+    cursor: str | None,
+    written: Callable[..., AsyncIterator[bytes]],
+    media_type: str,
+    ending: str,
+) -> Response:
+    end = (await page.call(cases.get_end_of_case_rows, dict(asked), cursor))["next"]
+    zone = page.request.app.state.zone
+    headers = {"Cache-Control": "no-store", "Content-Disposition": of_today("cases", zone, ending)}
+    content = written(page.rpc, page.actor, asked, page.say, zone, cursor, end)
+    return StreamingResponse(content, media_type=media_type, headers=headers)

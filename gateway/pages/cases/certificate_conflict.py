@@ -1,0 +1,63 @@
+"""Asks an officer which certificate is to be valid, if the applicant already has one from a later application,
+or one that is valid for longer."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+from starlette.responses import Response
+
+from contracts.errors import InvalidInput
+from gateway.certificates.texts import answer_in_words
+from gateway.rpc_methods import cases
+from gateway.web.confirm_page import fields_of
+from gateway.web.page import Page, text_in
+
+FIELD: Final = "newer"
+"""The name of the field with the officer's choice. At first it is `ask`: then nothing is approved without a choice."""
+CHOICES: Final = ("ask", "keep", "replace")
+
+
+def choice_in(posted: FormData) -> str:
+    """Return the officer's choice in the posted form, or an empty text if the page did not offer the choice yet."""
+    chosen = text_in(posted, FIELD)
+    return chosen if chosen in CHOICES else ""
+
+
+def is_needed(error: InvalidInput) -> bool:
+    return any(fault["pointer"] == f"/{FIELD}" for fault in error.faults)
+
+
+async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) -> Response:
+    kept = [(name, value) for name, value in fields_of(posted) if name != FIELD]
+    fault = error.faults[0]
+    if fault["rule"] == "shorter":
+        return page.render(
+            "cases/shorter_certificate.html",
+            422,
+            posted=kept,
+            number=number,
+            kept=kept,
+            until=fault["value"],
+            section="/cases",
+        )
+    newer: dict[str, Any] | None = await page.call(cases.get_newer_certificate, number)
+    return page.render(
+        "cases/newer_certificate.html",
+        422,
+        posted=kept,
+        number=number,
+        newer=newer,
+        kept=kept,
+        may_replace=(newer or {}).get("may_replace", True),
+        differing=[
+            (page.say.pick(each["title"]), *(_shown(page, each, side) for side in ("here", "there")))
+            for each in (newer or {}).get("answers", ())
+        ],
+        section="/cases",
+    )
+
+
+def _shown(page: Page, answer: dict[str, Any], side: str) -> str:
+    return "–" if answer[side] is None else answer_in_words(answer | {"value": answer[side]}, page.say)

@@ -1,0 +1,208 @@
+"""The page on which an applicant corrects a case, or hands in documents that were to follow."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from types import MappingProxyType
+from typing import Any
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
+from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.pages.cases import action_forms
+from gateway.pages.cases.detail import papers_of, show_page
+from gateway.pages.cases.move_or_delete_file import change_files
+from gateway.pages.documents import evidence
+from gateway.pages.documents.attachments import (
+    after_files,
+    are_refused,
+    document_names,
+    earlier_files,
+    faults_at,
+    hand_in_earlier,
+    take_chosen,
+    take_files,
+)
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.rpc_methods import cases
+from gateway.usecases.filing import account_of
+from gateway.web import edit_conflicts
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/cases")
+
+
+@router.get("/{number:code}/correct")
+async def show_correction(page: ThisPage, number: str) -> Response:
+    file = await page.call(cases.get_case_file, number)
+    if _answering(file) is None:
+        return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
+    form = FilledForm.filled(file["item"], file["case"]["form"], page.say)
+    return await correction_page(page, file, form)
+
+
+@router.post("/{number:code}/correct")
+async def correct_case(page: ThisPage, number: str) -> Response:
+    posted = await take_chosen(page, lambda _: {"number": number})
+    file = await page.call(cases.get_case_file, number)
+    form, seen = FilledForm.posted(file["item"], posted, page.say), action_forms.seen_in(posted)
+    if are_refused(page):
+        return await correction_page(page, file, form, 422, seen=seen)
+    if more := form.newly_asked(posted):
+        return await correction_page(page, file, more, seen=seen)
+    if (asking := form.asking_about(posted)).has_faults:
+        return await correction_page(page, file, asking, 422, seen=seen)
+    details = {"seen": seen} if page.place is VISIT_PLACE else None
+    account = await account_of(page.rpc, page.actor)
+    said = (form.content, details, evidence.version_in(posted))
+    try:
+        await page.call(cases.act_on_case, number, _answering(file) or "correct", None, *said, account=account)
+    except InvalidInput as error:
+        at, others = faults_at(error.faults, file["item"], page)
+        form = form.with_faults(others, document_names(file["item"], page.say))
+        return await correction_page(page, file, form, 422, at=at, seen=seen)
+    except (ActionNotAllowed, CaseChanged):
+        file = await page.call(cases.get_case_file, number)
+        return await _show_changed(page, file, form, posted)
+    return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
+
+
+@router.post("/{number:code}/correct/documents/{document:code}")
+async def add_to_correction(page: ThisPage, number: str, document: str) -> Response:
+    """Hand in a file from the page of a correction. Without scripts, the answers on the page are posted, too. They are
+    only saved when the correction is sent, so the page shows them again."""
+    posted = await take_files(page, {"number": number}, document)
+    file = await page.call(cases.get_case_file, number)
+    if "_version" not in posted:
+        return RedirectResponse(after_files(page, f"{page.place.base}/cases/{number}/correct", document), 303)
+    return await _show_again(page, file, posted)
+
+
+@router.post("/{number:code}/correct/earlier/{document:code}")
+async def add_earlier_to_correction(page: ThisPage, number: str, document: str) -> Response:
+    """Hand in documents of an earlier case again, from the page of a correction. The answers on the page are posted,
+    too, and the page shows them again."""
+    posted = await take_chosen(page, lambda _: {"number": number})
+    await hand_in_earlier(page, {"number": number}, document)
+    return await _show_again(page, await page.call(cases.get_case_file, number), posted)
+
+
+@router.post("/{number:code}/correct/remove-document")
+@router.post("/{number:code}/correct/move-document")
+async def remove_from_correction(page: ThisPage, number: str) -> Response:
+    """Delete a file that was not submitted yet. The answers on the page are posted, too, and the page shows them
+    again."""
+    posted = await take_chosen(page, lambda _: {"number": number})
+    file = await _without(page, number, posted)
+    if "_version" not in posted:
+        return RedirectResponse(f"{page.place.base}/cases/{number}/correct#documents", 303)
+    return await _show_again(page, file, posted)
+
+
+@router.post("/{number:code}/remove-document")
+async def remove_from_case(page: ThisPage, number: str) -> Response:
+    await _without(page, number, await take_chosen(page, lambda _: {"number": number}))
+    return RedirectResponse(f"{page.place.base}/cases/{number}#documents", 303)
+
+
+@router.get("/{number:code}/correct/remove-document")
+@router.get("/{number:code}/correct/move-document")
+@router.get("/{number:code}/remove-document")
+async def return_to_files(page: ThisPage, number: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/cases/{number}/correct#documents", 303)
+
+
+async def _without(page: Page, number: str, posted: FormData) -> dict[str, Any]:
+    """Delete the file whose button was pressed, and return the case. If the button was pressed twice, or the answer was
+    submitted in the meantime, the page shows what is there now."""
+    with suppress(NotFound, ActionNotAllowed):
+        await change_files(page, posted)
+    file: dict[str, Any] = await page.call(cases.get_case_file, number)
+    return file
+
+
+def _answering(file: dict[str, Any]) -> str | None:
+    """Return the action with which the applicant hands in what staff have requested: `correct` or `supply`. Return
+    `None` if neither is possible."""
+    return next((action for action in ("correct", "supply") if action in file["actions"]), None)
+
+
+async def _show_again(page: Page, file: dict[str, Any], posted: FormData) -> Response:
+    """Show the page of the correction with the answers that were on it."""
+    form = FilledForm.posted(file["item"], posted, page.say)
+    if _answering(file) is None:
+        return await show_over(page, file, form)
+    return await correction_page(page, file, form, seen=action_forms.seen_in(posted))
+
+
+async def _show_changed(page: Page, file: dict[str, Any], form: FilledForm, posted: FormData) -> Response:
+    """Say why a correction was not sent, and show everything that was typed. Staff have asked for something else since
+    the page was opened, or somebody has corrected the form."""
+    if _answering(file) is None:
+        return await show_over(page, file, form)
+    version = (evidence.version_in(posted) or [file["case"]["sequence"]])[0]
+    told = replace(
+        form.with_conflicts(_corrected_since(file, form, version)), other_faults=(page.say("correct.changed"),)
+    )
+    return await correction_page(page, file, told, 412, seen=action_forms.seen_in(posted))
+
+
+def _corrected_since(file: dict[str, Any], form: FilledForm, version: int) -> list[dict[str, Any]]:
+    """Return the conflicts for this form: answers that were corrected by evidence after this `version` of the case, and
+    for which the form has a different value."""
+    saved = file["case"]["form"]
+    return [
+        {"field": name, "stands": saved.get(name), "channel": entry["channel"]}
+        for entry in file["history"]
+        if entry["sequence"] > version and entry["event"] == "case.form-corrected"
+        for name in (entry.get("details") or {}).get("fields", ())
+        if form.content.get(name) != saved.get(name)
+    ]
+
+
+async def show_over(page: Page, file: dict[str, Any], form: FilledForm) -> Response:
+    """Say that staff no longer wait for a correction, and show the answers that were typed for it."""
+    number, typed = file["case"]["number"], form.changed_from(file["case"]["form"])
+    if not typed or page.place is KIOSK_PLACE:
+        return await show_page(page, number, 409, page.say("correct.over"))
+    return edit_conflicts.show_unsaved(page, 409, page.say("correct.over"), typed, f"{page.place.base}/cases/{number}")
+
+
+async def correction_page(
+    page: Page,
+    file: dict[str, Any],
+    form: FilledForm,
+    status: int = 200,
+    *,
+    at: Mapping[str, str] = MappingProxyType({}),
+    seen: Collection[str] = (),
+) -> Response:
+    """Answer with the page of a correction. It has both the form and the documents, since staff may have asked for
+    changes in either.
+
+    `at` has the faults of documents by their codes. `seen` are the documents that a clerk has ticked because they have
+    them on paper.
+    """
+    earlier = await earlier_files(page, {"number": file["case"]["number"]}, file["documents"])
+    papers, named = papers_of(page, file, at, earlier), action_forms.papers_named(file)
+    papers["documents"] = [each for each in papers["documents"] if not named or each["code"] in named]
+    papers["declarations_at"] = papers["documents_at"]
+    papers["documents_at"] += "/correct"
+    return page.render(
+        "kiosk/correct.html" if page.place is KIOSK_PLACE else "cases/correct.html",
+        status=status,
+        case=file["case"],
+        item=file["item"],
+        form=form,
+        note=action_forms.note_asked(file),
+        missing=action_forms.missing_of(file, page.say),
+        is_unsent=action_forms.is_unsent(file),
+        papers_named=named,
+        seen_at_counter=seen if page.place is VISIT_PLACE else None,
+        **papers,
+    )

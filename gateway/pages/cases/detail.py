@@ -1,0 +1,186 @@
+"""The page of a case: its history, its documents, and the actions that the visitor can take."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from functools import partial
+from types import MappingProxyType
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.certificates.texts import in_words
+from gateway.pages.cases import action_forms, applicant_view, approval_fields, progress_by_code, staff_view
+from gateway.pages.cases.next_step import is_replaced
+from gateway.pages.documents import declarations, evidence
+from gateway.pages.documents.attachments import (
+    OPEN,
+    after_files,
+    are_refused,
+    described,
+    document_names,
+    is_attached,
+    take_chosen,
+    take_files,
+)
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.ratings.rating_form import closing_in, shown_of
+from gateway.problems import sentence
+from gateway.rpc_methods import cases, rating
+from gateway.web.csrf import WITH_CAMERA
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/cases")
+
+NOTHING_POSTED: Final = FormData()
+
+
+@router.get("/{number:code}")
+async def show_case(page: ThisPage, number: str) -> Response:
+    return await show_page(page, number)
+
+
+async def read_file(page: Page, number: str) -> dict[str, Any]:
+    """Return a case with everything that its page shows. The department's standard texts are in the reader's
+    language."""
+    file: dict[str, Any] = await page.call(cases.get_case_file, number, language=page.say.language, tells=True)
+    return file
+
+
+async def show_page(
+    page: Page,
+    number: str,
+    status: int = 200,
+    fault: str = "",
+    fault_at: str = "actions",
+    ticked: Collection[str] = (),
+    posted: FormData = NOTHING_POSTED,
+    file: dict[str, Any] | None = None,
+    faults: Sequence[Fault] = (),
+) -> Response:
+    """Answer with the page of a case.
+
+    `posted` is what was typed into the form with the actions. After a fault, the page shows all of it again. `file` is
+    the data that `read_file` returns, if it was already read. `faults` are those that the page shows at fields.
+    """
+    file = file or await read_file(page, number)
+    case, item = file["case"], file["item"]
+    is_mine = _is_mine(page, case)
+    shown = {
+        "case": case,
+        "actions": file["actions"],
+        "joint": file["joint"],
+        "form": FilledForm.filled(item, case["form"], page.say) if item.get("form") else None,
+        "in_words": partial(_named, item, page),
+        "checks_in_words": action_forms.checks_in_words,
+        "cross_region": action_forms.cross_region_of(file, page.say),
+        "is_mine": is_mine,
+        "partner": applicant_view.partner_of(page, file),
+        "fault": fault,
+        "fault_at": fault_at,
+        "faults": faults,
+        "was_granted": in_words((file["result"] or {}).get("granted", ()), page.say),
+        "is_replaced": is_replaced(file),
+        "evidence": evidence.described(file, page),
+        **await _rating(page, file),
+        **declarations.described(file, page, ticked),
+        **papers_of(page, file),
+    }
+    if is_mine:
+        just_submitted = "submitted" in page.request.query_params
+        own = applicant_view.described(page, file, shown) | progress_by_code.code_of(page, case)
+        template = "kiosk/case.html" if page.place is KIOSK_PLACE else "cases/case.html"
+        # an approval has good wishes of its own at the top of the page (`good_news`)
+        wish = item.get("wishes", {}).get("sent") if just_submitted and not case["decision"] else None
+        headers = WITH_CAMERA if page.place is VISIT_PLACE else None
+        return page.render(
+            template, status=status, headers=headers, just_submitted=just_submitted, wish=wish, **shown, **own
+        )
+    shown["just_granted"] = await approval_fields.just_granted(page)
+    return page.render(
+        "cases/case_staff.html", status=status, **shown, **staff_view.described(page, file, shown, posted)
+    )
+
+
+def _named(item: dict[str, Any], page: Page, codes: list[str]) -> str:
+    """Return the names of the documents with these codes as one text."""
+    names = document_names(item, page.say)
+    return page.say("list.comma").join(names.get(code, code) for code in codes)
+
+
+def papers_of(
+    page: Page,
+    file: dict[str, Any],
+    faults: Mapping[str, str] = MappingProxyType({}),
+    earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
+) -> dict[str, Any]:
+    case = file["case"]
+    is_open = case["status"] in OPEN
+    may_attach = case["applicant"] == page.actor.subject and is_open
+    # the applicant can hand in everything that staff have requested, even if the platform could get it from an issuer
+    named = set(action_forms.papers_named(file)) - evidence.fetched(file)
+    also = evidence.left_to_applicant(file) | named if may_attach else ()
+    documents = described(file["item"], file["documents"], page, also, faults, earlier)
+    for document in documents:
+        document["is_required"] |= document["code"] in named
+        document["is_missing"] |= document["code"] in named.intersection(file.get("outstanding", ()))
+    return {
+        "is_open": is_open,
+        # after the end of a case, no document is missing: the applicant may have shown one at the counter
+        "documents": [each for each in documents if is_open or each["files"]],
+        "documents_at": f"{page.place.base}/cases/{case['number']}",
+        "may_attach": may_attach,
+        "may_remove": False,
+        "upload_target": {"case": case["number"]},
+        "attached": is_attached(page),
+    }
+
+
+def _is_mine(page: Page, case: dict[str, Any]) -> bool:
+    """Return whether the visitor is the applicant. Staff can also file cases for themselves, as citizens."""
+    return not page.actor.roles or case["applicant"] == page.actor.subject
+
+
+async def _rating(page: Page, file: dict[str, Any]) -> dict[str, Any]:
+    """Return data about the rating of the closing of a case. An anonymous rating is not shown, but nobody is asked to
+    rate again."""
+    closing = None
+    if file["case"]["status"] == "closed":
+        listed = await page.call(rating.list_encounters, shown_of(file))
+        closing = closing_in(listed["items"])
+    return {"rating": closing and closing["rating"], "is_rated": bool(closing and closing["is_rated"])}
+
+
+@router.post("/{number:code}/declarations")
+async def declare(page: ThisPage, number: str) -> Response:
+    ticked = declarations.declared_in(await take_chosen(page, lambda _: {"number": number}))
+    if are_refused(page):
+        return await show_page(page, number, 422, ticked=ticked)
+    try:
+        await page.call(cases.declare_documents, number, ticked)
+    except InvalidInput as error:
+        # answer without a redirect, since the reason is private and must not be in an address
+        return await show_page(
+            page, number, 422, sentence(error.faults[0], page.say), fault_at="declarations", ticked=ticked
+        )
+    except ActionNotAllowed:
+        # the case was decided in the meantime, so the page shows its present state
+        pass
+    return RedirectResponse(f"{page.place.base}/cases/{number}#declared", 303)
+
+
+@router.get("/{number:code}/declarations")
+async def return_from_declaring(page: ThisPage, number: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/cases/{number}#declared", 303)
+
+
+@router.post("/{number:code}/documents/{document:code}")
+async def add_to_case(page: ThisPage, number: str, document: str) -> Response:
+    posted = await take_files(page, {"number": number}, document)
+    if ticked := declarations.declared_in(posted):
+        return await show_page(page, number, ticked=ticked)
+    return RedirectResponse(after_files(page, f"{page.place.base}/cases/{number}", document), 303)

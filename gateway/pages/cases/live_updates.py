@@ -1,0 +1,85 @@
+"""Tells the open page of a case that the case has changed (`gateway.live_updates`)."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Callable
+from functools import partial
+from typing import Annotated, Final
+
+from fastapi import APIRouter, Query
+from starlette.responses import Response, StreamingResponse
+from starlette.types import Receive, Scope, Send
+
+from contracts.errors import ServiceError
+from gateway.http.server import ENDLESS
+from gateway.live_updates.listeners import Listeners, TooManyListeners
+from gateway.live_updates.streams import OVER, news_for
+from gateway.rpc_methods import cases
+from gateway.web.page import ActingOver, Page, WaitingPage, get_waiting_page
+
+router = APIRouter(prefix="/cases")
+
+PLACES: Final = ("web", "app", "visit")
+"""The places at which open pages learn of changes. The kiosk is left out: people do not stay there, and the next person
+must not be told anything."""
+
+EVENTS: Final = "text/event-stream"
+HEADERS: Final = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
+"""Headers that make proxies pass each event on at once, and compress nothing. The second header is for nginx."""
+
+_LONGEST: Final = 2**31
+
+
+class _News(StreamingResponse):
+    """The endless response with the events for one open page. When it ends, for whatever reason, the page is no longer
+    counted as open."""
+
+    def __init__(self, news: AsyncIterator[bytes], end: Callable[[], None]) -> None:
+        super().__init__(news, headers=HEADERS, media_type=EVENTS)
+        self._end = end
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        # the server must not wait for this endless response when it stops
+        scope[ENDLESS] = True
+        try:
+            await super().__call__(scope, receive, send)
+        finally:
+            self._end()
+
+
+@router.get("/{number:code}/news")
+async def tell_news(page: WaitingPage, number: str, seen: Annotated[int, Query(ge=0, le=_LONGEST)] = 0) -> Response:
+    """Answer with a stream of events that tells an open page when its case has changed. `seen` says how many entries
+    the case's history had when the page was made. A browser that connects again by itself sends this number in
+    `Last-Event-ID`."""
+    last = page.request.headers.get("last-event-id", "")
+    known = int(last) if last.isascii() and last.isdecimal() and len(last) < 10 else seen
+    if page.visitor is None:
+        return Response(OVER, media_type=EVENTS)
+    listeners: Listeners = page.request.app.state.listeners
+    try:
+        listener = listeners.add(number, page.visitor.secret, known, is_for_another=page.actor.is_for_another)
+    except TooManyListeners:
+        return Response(status_code=429, headers={"Retry-After": "60"})
+    try:
+        # this call also checks whether the person may see the case
+        listener.hear(await page.call(cases.get_version, number))
+    except BaseException:
+        listeners.remove(listener)
+        raise
+    news = news_for(listener, lambda: page.call(cases.get_version, number), partial(_goes_on, page))
+    return _News(news, partial(listeners.remove, listener))
+
+
+async def _goes_on(page: Page) -> bool:
+    """Return whether the page may still get events: the same person is signed in, and they still act for the same
+    person."""
+    try:
+        now = await get_waiting_page(page.request)
+    except ActingOver:
+        return False
+    except ServiceError:
+        # identity is briefly away
+        return True
+    mandates = (each.acting and each.acting.mandate for each in (now, page))
+    return now.visitor is not None and len(set(mandates)) == 1

@@ -1,0 +1,204 @@
+"""The one thing that an applicant has to do next about a case, if there is any. Everything else is further down the
+page."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any, Final
+
+from gateway.i18n import Catalogue
+from gateway.pages.cases import action_forms, workflow_steps
+from gateway.pages.documents import certificate_photo
+from gateway.pages.documents.evidence import fetched
+from gateway.web.appointment_text import appointment_of
+
+_ANSWERS: Final = {"correct": "next.correct", "supply": "next.supply"}
+"""The actions with which an applicant answers a request of staff, each with the key of its button's text."""
+
+
+@dataclass(frozen=True, slots=True)
+class NextStep:
+    """The next step for the applicant, as the page of the case shows it at the top: a `text`, a list of `things` below
+    it, and a `button`. The button leads to the address `to` below the case's page, or to a place on this page
+    (`#documents`).
+
+    `is_wish` says that the step is optional. `is_fetched_at` says that the page also shows where and when the result
+    can be collected. With an `action`, the button leads nowhere, but does this action on the case.
+    """
+
+    text: str
+    button: str = ""
+    to: str = ""
+    things: list[str] = field(default_factory=list)
+    note: str = ""
+    """The comment that staff have written on their request, or an explanation how the applicant can object."""
+    also: str = ""
+    is_fetched_at: bool = False
+    is_wish: bool = False
+    action: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Shown:
+    """What the page of a case shows, as far as the next step depends on it. `evidence` and `documents` are in words."""
+
+    file: dict[str, Any]
+    evidence: list[dict[str, Any]]
+    documents: list[dict[str, Any]]
+    can_rate: bool
+    say: Catalogue
+
+
+def next_step(shown: Shown) -> NextStep | None:
+    """Return the most important step for the applicant, or `None` if there is nothing to do. Steps for which somebody
+    else is waiting come before optional ones."""
+    return next((step for find in _STEPS if (step := find(shown))), None)
+
+
+def _answer(shown: Shown) -> NextStep | None:
+    action = next((each for each in _ANSWERS if each in shown.file["actions"]), None)
+    if action is None:
+        return None
+    things = action_forms.missing_of(shown.file, shown.say)
+    if action_forms.is_unsent(shown.file) and not shown.file.get("outstanding"):
+        # the button leads to the page on which the applicant submits the files
+        return NextStep(shown.say("next.unsent"), shown.say("next.unsent-button"), "/correct", things)
+    if _is_all_fetched(shown.file, things):
+        # without the answer, the case would end although the applicant has done what they can
+        sending = NextStep(shown.say("next.fetched"), shown.say("next.unsent-button"), "/correct", things)
+        return _look_at_evidence(shown) or sending
+    text = shown.say("next.asked" if things else "next.asked-in-words")
+    note = action_forms.note_asked(shown.file) or ""
+    return NextStep(text, shown.say(_ANSWERS[action]), "/correct", things, note, _originals(shown))
+
+
+def _is_all_fetched(file: dict[str, Any], things: list[str]) -> bool:
+    """Return whether the applicant has nothing to bring. This is so if staff have asked only for documents, the
+    platform is getting some of them from their issuers, and it has the others."""
+    named = set(action_forms.papers_named(file))
+    return bool(named & fetched(file)) and len(named) == len(things) and not file.get("outstanding")
+
+
+def _originals(shown: Shown) -> str:
+    """Return a sentence with the requested documents that the applicant has to bring on paper, because they cannot be
+    handed in as files. Return an empty text if there are none."""
+    named = action_forms.papers_named(shown.file)
+    documents = shown.file["item"].get("documents", ())
+    brought = [each for each in documents if each.get("code") in named and each.get("electronic") is False]
+    names = shown.say("list.comma").join(shown.say.pick(each["name"]) for each in brought)
+    return shown.say("next.originals", names=names) if names else ""
+
+
+def _confirm(shown: Shown) -> NextStep | None:
+    step = workflow_steps.current_of(shown.file, shown.say)
+    if step is None or "finish_step" not in shown.file["actions"]:
+        return None
+    text, button = (shown.say(key, step=step.name) for key in ("step.yours", "step.confirm"))
+    return NextStep(text, button, note=workflow_steps.instructions_of(shown.file), action="finish_step")
+
+
+def _look_at_evidence(shown: Shown) -> NextStep | None:
+    there = next((each for each in shown.evidence if "use" in each["may"]), None)
+    if there is None:
+        return None
+    text = shown.say("next.look", source=there["source"], name=there["name"])
+    return NextStep(text, shown.say("next.look-button"), f"#evidence-{there['code']}")
+
+
+def _hand_in(shown: Shown) -> NextStep | None:
+    if shown.file["case"]["status"] != "submitted":
+        # after the acceptance, nothing is missing, or staff have requested it separately
+        return None
+    missing = [each["name"] for each in shown.documents if each["is_missing"]]
+    return (
+        NextStep(shown.say("next.papers"), shown.say("next.papers-button"), "#documents", missing) if missing else None
+    )
+
+
+def _come(shown: Shown) -> NextStep | None:
+    appointment = appointment_of(shown.file, shown.say)
+    if appointment is None:
+        return None
+    text = shown.say("next.appointment", kind=appointment.kind)
+    return NextStep(text, things=appointment.lines, note=appointment.note, also=shown.say("next.appointment-call"))
+
+
+def _bring_photo(shown: Shown) -> NextStep | None:
+    photo = certificate_photo.wanted_in(shown.file, shown.say)
+    if photo is None or not photo.asked_at:
+        return None
+    return NextStep(shown.say("next.photo"), shown.say("next.photo-button"), "#documents")
+
+
+def _consent(shown: Shown) -> NextStep | None:
+    wanted = [
+        each
+        for each in shown.evidence
+        if each["status"] == "wanted" and (not each["is_in_vain"] or each["is_outdated"])
+    ]
+    offered = next((each for each in wanted if "consent" in each["may"]), None)
+    if offered is None:
+        return None
+    text = shown.say("next.consent", source=offered["source"], name=offered["name"])
+    return NextStep(text, shown.say("next.consent-button"), f"#evidence-{offered['code']}", is_wish=True)
+
+
+def is_replaced(file: dict[str, Any]) -> bool:
+    """Return whether another certificate has replaced the certificate of this case."""
+    return (file.get("result") or {}).get("status") == "superseded"
+
+
+def _fetch(shown: Shown) -> NextStep | None:
+    case, result = shown.file["case"], shown.file["item"].get("result")
+    is_waiting = case["decision"] == "approved" and not case["delivered_by"] and case["papers"] != "result-under-way"
+    if not is_waiting or not result or _is_taken_back(shown.file):
+        return None
+    if is_replaced(shown.file):
+        return NextStep(shown.say("next.replaced", name=shown.say.pick(result["name"])), is_wish=True)
+    there = shown.file["result"]
+    is_online = there is not None and result["electronic"]
+    text = shown.say("next.result-online" if is_online else "next.result-paper", name=shown.say.pick(result["name"]))
+    button = shown.say(f"result.see-{there['form']}") if there else ""
+    return NextStep(text, button, "/result", is_fetched_at="counter" in result.get("delivery", ("counter",)))
+
+
+def _read_refusal(shown: Shown) -> NextStep | None:
+    there = shown.file["result"]
+    if shown.file["case"]["decision"] != "refused" or there is None:
+        return None
+    button = shown.say(f"result.see-{there['form']}")
+    return NextStep(shown.say("next.refusal"), button, "/result", note=shown.say("result.review-ways"), is_wish=True)
+
+
+def _object(shown: Shown) -> NextStep | None:
+    """Return a step that explains how to object to a decision. This is for decisions that have no document of their
+    own, since the document would explain it."""
+    is_against = shown.file["case"]["status"] == "not_accepted" or _is_taken_back(shown.file)
+    return NextStep(shown.say("result.review-ways"), is_wish=True) if is_against else None
+
+
+def _is_taken_back(file: dict[str, Any]) -> bool:
+    ends = [entry["event"] for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
+    return ends[-1:] == ["case.result-revoked"]
+
+
+def _rate(shown: Shown) -> NextStep | None:
+    return (
+        NextStep(shown.say("next.rate"), shown.say("rating.link"), "/rating", is_wish=True) if shown.can_rate else None
+    )
+
+
+_STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
+    _answer,
+    _confirm,
+    _look_at_evidence,
+    _hand_in,
+    _come,
+    _bring_photo,
+    _consent,
+    _fetch,
+    _read_refusal,
+    _object,
+    _rate,
+)

@@ -1,0 +1,149 @@
+"""The progress of a case for people who have its code or the link in an email, without signing in. The applicant also
+gets the code from here.
+
+Links and QR codes have the secret after a `#`. Browsers do not send that part of an address, so it is never in a log or
+on another site. A script posts it, and shows the answer on the same page.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from chassis.util import readable_codes
+from contracts.errors import NotFound, TooManyAttempts
+from contracts.typed import LONGEST_COPY
+from gateway.pages.cases import status_text
+from gateway.pages.ratings import rate_by_code
+from gateway.rpc_methods import cases
+from gateway.web.case_number_input import InAddress, read_number
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.qr_codes import picture_of
+
+router = APIRouter(prefix="/progress")
+codes = APIRouter(prefix="/cases")
+"""The routes for the progress code of a case, for the page of this case. They exist at every place that has such a
+page."""
+
+FORM: Final = "cases/progress_form.html"
+
+_CHANGES: Final = {"renew": cases.renew_progress_code, "withdraw": cases.withdraw_progress_code}
+
+
+@router.get("")
+async def show_form(page: ThisPage, number: InAddress = "", older: str = "") -> Response:
+    return form_for(page, number, older, FORM)
+
+
+def form_for(page: Page, number: str, older: str, template: str) -> Response:
+    """Show the form that asks for the progress code. With `older`, it also asks for the case number, which codes of
+    former releases need. A number that is in the page's address is already filled in."""
+    asked, fault = read_number(page, number)
+    return _form(page, template, 422 if fault else 200, number=asked, is_older=bool(older or fault), number_fault=fault)
+
+
+@router.post("")
+async def show_progress(page: ThisPage) -> Response:
+    return await answer(page)
+
+
+async def answer(page: Page, template: str = "cases/progress.html", form: str = FORM) -> Response:
+    """Answer a posted progress code. If it is right, show the progress of the case with the template `template`.
+    Otherwise show the template `form` again, with what is wrong."""
+    posted = await page.form()
+    link, code = (text_in(posted, name)[:LONGEST_COPY] for name in ("link", "code"))
+    number, fault = read_number(page, text_in(posted, "number"))
+    if fault:
+        return _form(page, form, 422, number=number, is_older=True, number_fault=fault)
+    if not link and not number and _is_older(code):
+        # keep the code, so that people need not type it again
+        asked = page.say("progress.number-needed")
+        return _form(page, form, 422, number="", is_older=True, number_fault=asked, code=code)
+    again = {"link": link} if link else {"number": number, "code": code}
+    try:
+        if link:
+            progress = await page.rpc.call(cases.get_progress_by_link, link)
+        else:
+            progress = await page.rpc.call(cases.get_progress, number, code)
+    except TooManyAttempts as error:
+        minutes = -(-int(error.args[0]) // 60)
+        return _form(page, form, 429, number=number, fault=page.say("progress.too-many", minutes=minutes))
+    except NotFound:
+        fault = page.say("progress.link-over" if link else "progress.unknown")
+        return _form(page, form, 404, number=number, is_older="older" in posted, fault=fault)
+    return page.render(
+        template,
+        headers={"Cache-Control": "no-store"},
+        case=progress,
+        stands=status_text.of_anybody(progress, page.say),
+        posted={name: value for name, value in again.items() if value},
+    )
+
+
+def _is_older(code: str) -> bool:
+    """Return whether a text is a progress code of a former release. Such a code only works together with the case
+    number."""
+    read = readable_codes.read(code)
+    return len(read) == readable_codes.LENGTH and set(read) <= set(readable_codes.ALPHABET)
+
+
+def _form(page: Page, template: str, status: int, **shown: Any) -> Response:
+    values: dict[str, Any] = {"is_older": False, "fault": "", "number_fault": "", "code": ""}
+    return page.render(template, status, **values | shown)
+
+
+def address_of(base_url: str, code: str | None) -> str:
+    """Return a link that shows the progress of a case directly. Without a code, return the address of the page that
+    asks for one."""
+    return f"{base_url}/progress#{code}" if code else f"{base_url}/progress"
+
+
+def code_of(page: Page, case: dict[str, Any]) -> dict[str, Any]:
+    """Return the progress code of a case and the address where people enter it, as the page of the case shows them."""
+    base = page.request.app.state.settings.base_url
+    return {"progress_code": case.get("progress_code"), "progress_page": f"{base}/progress"}
+
+
+@codes.get("/{number:code}/progress.svg")
+async def show_progress_qr(page: ThisPage, number: str) -> Response:
+    """Answer with the QR code that leads to the progress of a case.
+
+    The page of the case hides it at first, and drawing it takes longer than making the whole page. So browsers request
+    it only when somebody opens this part or prints the page.
+    """
+    return _drawn(address_of(page.request.app.state.settings.base_url, await _own_code(page, number)))
+
+
+@codes.get("/{number:code}/rating.svg")
+async def show_rating_qr(page: ThisPage, number: str) -> Response:
+    """Answer with the QR code that leads to the rating of the case. Anybody who has the code in it can rate."""
+    code = await _own_code(page, number)
+    return _drawn(rate_by_code.address_of(page.request.app.state.settings.base_url, number, code))
+
+
+async def _own_code(page: Page, number: str) -> str:
+    """Return the progress code of a case for its applicant. Raise `NotFound` if the case has none, or if the visitor is
+    not the applicant, since only applicants may see it."""
+    code: str | None = (await page.call(cases.get_case, number)).get("progress_code")
+    if code is None:
+        raise NotFound("progress code", number)
+    return code
+
+
+def _drawn(address: str) -> Response:
+    return Response(picture_of(address), media_type="image/svg+xml")
+
+
+@codes.post("/{number:code}/progress-code")
+async def change_code(page: ThisPage, number: str) -> Response:
+    change = _CHANGES.get(text_in(await page.form(), "wish"))
+    if change is not None:
+        await page.call(change, number)
+    return RedirectResponse(f"{page.place.base}/cases/{number}#progress", 303)
+
+
+@codes.get("/{number:code}/progress-code")
+async def return_to_case(page: ThisPage, number: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/cases/{number}", 303)

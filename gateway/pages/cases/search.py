@@ -1,0 +1,80 @@
+"""Staff search for the number of a case, a phone or an identity document in one field. A case is also found by the
+number that a department's system or a partner has for it.
+
+The search is posted, so that personal numbers are not in addresses, logs or the browser's history.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+from stdnum import luhn
+
+from contracts import typed
+from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
+from gateway.usecases import case_search
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/work/person")
+
+MAX_NUMBER = 100
+STAFF = ("officer", "clerk")
+# a phone, ID or bank card number in which a digit may be missing, wrong or too much. A case number begins with the year
+_OF_PERSON: Final = re.compile(r"(?<![0-9])(?:(?:86)?1[3-9][0-9]{8,10}|(?!20)[0-9]{14,19})(?![0-9])")
+
+
+@router.get("")
+async def show_search(page: ThisPage) -> Response:
+    _require_staff(page)
+    return _page(page)
+
+
+@router.post("")
+async def search(page: ThisPage) -> Response:
+    _require_staff(page)
+    return await find(page, text_in(await page.form(), "id_number"))
+
+
+async def find(page: Page, said: str, otherwise: str | None = None) -> Response:
+    """Answer with the case that has this number or code, or with a list of the cases that somebody may mean by it.
+
+    If the text finds nothing and cannot be the number of a person, lead to the address `otherwise`. A mistyped number
+    still says who is meant, so it must not get into an address.
+    """
+    try:
+        if number := case_in(said):
+            return _lead_to(number)
+        found = await case_search.find_by_any(page.rpc, page.signed_in.actor, said[:MAX_NUMBER])
+    except InvalidInput:
+        if otherwise and not _OF_PERSON.search(typed.digits(said)):
+            return RedirectResponse(otherwise, 303)
+        return _page(page, 422, fault="format")
+    except TooManyAttempts:
+        return _page(page, 429, fault="limited")
+    if len(found["items"]) == 1:
+        return _lead_to(found["items"][0]["number"])
+    return _page(page, found=found)
+
+
+def case_in(said: str) -> str | None:
+    """Return the number of the case that a text names, or `None`. Raise `InvalidInput` if it names several."""
+    number = typed.case_number(said)
+    # the numbers of other systems may look like ours, but few of them have the right check digit
+    return number if typed.is_case_number(number) and luhn.is_valid(number) else None
+
+
+def _lead_to(number: str) -> Response:
+    return RedirectResponse(f"/cases/{number}", 303)
+
+
+def _page(page: Page, status: int = 200, fault: str = "", found: dict[str, Any] | None = None) -> Response:
+    # do not show again what was typed: other people may see the screen
+    return page.render("cases/search.html", status, {"Cache-Control": "no-store"}, fault=fault, found=found)
+
+
+def _require_staff(page: Page) -> None:
+    if not any(page.signed_in.actor.has_role(role) for role in STAFF):
+        raise NotPermitted("list_cases_of")

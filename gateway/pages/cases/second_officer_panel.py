@@ -1,0 +1,42 @@
+"""The part of a case's page about an action that needs two officers: who requests it and why, and its consequences."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Final
+
+from contracts.errors import SECOND_OFFICER, NotPermitted
+from gateway.i18n import Catalogue
+
+PLACE: Final = "second-officer"
+"""The id of the part of the page that shows the request."""
+
+_TOLD: Final = {"reopen": "refusal.told-reopen", "revoke": "sure.revoke-told", "untrue": "sure.untrue-told"}
+_ENDS: Final = {
+    "reopen": ("refusal.ends-reopen",),
+    "revoke": ("sure.revoke-ends", "refusal.objecting"),
+    "untrue": ("sure.untrue-ends", "refusal.objecting"),
+}
+
+
+def is_needed(refusal: NotPermitted) -> bool:
+    """Return whether an act was refused only because a colleague has to confirm it."""
+    return SECOND_OFFICER in refusal.args
+
+
+def needed_for(file: dict[str, Any]) -> Sequence[str]:
+    """Return the acts on this case for which the officer needs a colleague. While a request is open, nobody begins
+    another one."""
+    shared = file.get("second_officer") or {}
+    return () if shared.get("request") else shared.get("needed_for", ())
+
+
+def request_in(file: dict[str, Any], say: Catalogue) -> dict[str, Any] | None:
+    """Return the case's open request for a colleague's confirmation, or `None`. `told` says who will be told of the
+    action, and `ends` what ends for the applicant. The requesting officer has read the same sentences."""
+    request: dict[str, Any] | None = (file.get("second_officer") or {}).get("request")
+    if not request:
+        return None
+    act, reason = request["act"], request["reason"]
+    told = say(_TOLD[act], **({"reason": say.word("revocation", reason)} if reason else {}))
+    return request | {"told": told, "ends": [say(each) for each in _ENDS[act]]}

@@ -1,0 +1,257 @@
+"""The page of a case for staff. It shows what to look at first, then each document beside the answers that it proves,
+and the possible actions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+
+from contracts.files import MEDIA_TYPES, PDF, PICTURES
+from gateway.auth.channels import WEB_PLACE
+from gateway.pages.cases import (
+    action_forms,
+    approval_fields,
+    certificate_conflict,
+    refusals,
+    second_officer_panel,
+    status_text,
+    workflow_steps,
+    worklist,
+)
+from gateway.pages.cases.action_forms import Choice, Correction
+from gateway.pages.documents import certificate_photo
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.web.appointment_text import appointment_of, may_arrange
+from gateway.web.page import Page, text_in
+
+BEGINNING: Final = ("accept_and_approve", "accept", "finish_step", "resume")
+"""The actions that the page's first button can have. It takes the first of them that is possible for the case."""
+_NUMBER: Final = re.compile(r"[A-Z0-9-]{1,40}")
+_SHOWN_AS: Final = {MEDIA_TYPES[kind]: "picture" for kind in PICTURES} | {MEDIA_TYPES[PDF]: "pdf"}
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """An answer in the form of the case, as staff see it. `ask` is the checkbox with which they request a correction of
+    this answer."""
+
+    label: str
+    value: str
+    is_different: bool
+    ask: Choice | None
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A row of the page: one or more documents on one side, and answers beside them."""
+
+    papers: Sequence[dict[str, Any]]
+    answers: Sequence[Answer]
+
+
+def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], posted: FormData) -> dict[str, Any]:
+    """Return the data that the page of a case for staff needs and the applicant's page does not. `common` has what both
+    pages need. `posted` is what somebody has typed, if the page is shown again."""
+    actions, decisions = file["actions"], file.get("decisions", ())
+    waiting = second_officer_panel.request_in(file, page.say)
+    # while somebody waits for a colleague, the page offers to confirm that, and not to begin the same again
+    possible = (*actions, *second_officer_panel.needed_for(file)) if waiting is None else ()
+    correction = action_forms.correction_of(file, page.say, posted)
+    papers = [_with_views(each, correction) for each in common["documents"] if each["files"]]
+    with_files = {each["code"] for each in papers}
+    photo = certificate_photo.wanted_in(file, page.say)
+    # without the photo or an answer, the page offers to ask for it and not to approve the case
+    lost = _lost_basis(file)
+    unanswered = _unanswered(file, correction, page)
+    hidden = ("approve", "accept_and_approve") if photo or lost or unanswered else ()
+    may_approve = not hidden and ("approve" in actions or "accept_and_approve" in decisions)
+    begins_with = _first_button(file, hidden)
+    is_at_work = bool(file["assigned"] or file.get("opinions"))
+    is_officer = page.place is WEB_PLACE and page.actor.has_role("officer") and is_at_work
+    # the page says who has the case before it offers to return it, so it does not offer that twice
+    system = (file.get("system") or {}) | {"may_return": "release" in actions} if file.get("system") else None
+    in_place = (begins_with, *hidden, *(["release"] if system else []))
+    return {
+        "history": file["history"],
+        "appointment": appointment_of(file, page.say),
+        "may_arrange": may_arrange(file),
+        "for_callers": status_text.for_callers(file, page.say),
+        "rows": _rows(common["form"], papers, file, correction),
+        "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
+        "unanswered": unanswered,
+        "others": _others(file, common, correction, with_files),
+        "correction": correction,
+        "answered": action_forms.answered_of(file, page.say),
+        "differing": action_forms.differing_of(file, page.say),
+        "doubts": _doubts(common["form"]),
+        "repeats": file.get("repeats", ()),
+        "answers_in_words": partial(answers_in_words, file["item"], page),
+        "begins_with": begins_with,
+        "refuses_by": next((each for each in refusals.REFUSING if each in (*actions, *decisions)), ""),
+        "leads_on": is_officer,
+        "texts": file.get("texts", ()),
+        "forms": action_forms.forms_of(file, page.say, posted),
+        "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
+        "plain": [each for each in action_forms.PLAIN if each in actions and each not in in_place],
+        "photo": photo,
+        "lost_basis": page.say("list.comma").join(page.say.pick(each["item_name"]) for each in lost),
+        "asks_for_photo": certificate_photo.ASK if photo and "approve" in actions else "",
+        "granted": approval_fields.form_of(file, posted, page.say, common["faults"]) if may_approve else None,
+        "granted_mark": (approval_fields.SENT, approval_fields.mark_of(file["item"])),
+        "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
+        "reasoned": [each for each in refusals.REASONED if each in possible and each not in refusals.REFUSING],
+        "reasons": refusals.reasons_in(posted),
+        "missing": action_forms.missing_of(file, page.say),
+        "note_asked": action_forms.note_asked(file),
+        "steps": workflow_steps.steps_of(file, page.say),
+        "current_step": workflow_steps.current_of(file, page.say),
+        "finished_in": partial(workflow_steps.finished_in, file, page.say),
+        "notes": file["notes"],
+        "result": file["result"],
+        "assigned": file["assigned"],
+        "assigned_name": file["assigned_name"],
+        "system": system,
+        "undoable": file.get("undoable"),
+        "call": file.get("call"),
+        "call_note": text_in(posted, "call_note"),
+        # the documents to which a file can move
+        "slots": [*action_forms.documents_of(file, page.say)] if file.get("moves_files") else [],
+        "second_officer": waiting,
+        "opinions": file.get("opinions", ()),
+        "may_ask_for_opinion": file.get("may_ask_for_opinion", False),
+        "opinion_typed": text_in(posted, "answer"),
+        "looked_at_by": file.get("looked_at_by"),
+        "note": refusals.note_of_page(posted),
+        "check_note": text_in(posted, "check_note"),
+        "internal_note": text_in(posted, "text"),
+        "just_acted": "acted" in page.request.query_params,
+        "left": _typed_in_vain(file, posted, may_approve=may_approve),
+        **_worklist(page, posted, is_officer=is_officer),
+    }
+
+
+def _doubts(form: FilledForm | None) -> list[tuple[str, str]]:
+    """Return each question whose answer cannot be true, with the reason."""
+    fields = (field for section in form.sections for field in section.fields) if form else ()
+    return [(field.label, field.doubt) for field in fields if field.doubt]
+
+
+def _lost_basis(file: dict[str, Any]) -> Sequence[dict[str, Any]]:
+    """Return the other parts of the joint case on which this case depends, if they are no longer approved."""
+    parts = file["joint"]["parts"] if file["joint"] else ()
+    return [each for part in parts if part["number"] == file["case"]["number"] for each in part["because"]]
+
+
+def _unanswered(file: dict[str, Any], correction: Correction | None, page: Page) -> list[dict[str, Any]]:
+    """Return the questions that the certificate needs and that have no answer, each with the checkbox to ask for it."""
+    can_be_asked, fields = correction.fields if correction else {}, file["item"]["form"]["properties"]
+    return [
+        {"name": page.say.pick(fields[name]["x-title"]), "ask": can_be_asked.get(name)}
+        for name in file.get("unanswered", ())
+    ]
+
+
+def answers_in_words(item: dict[str, Any], page: Page, names: Sequence[str]) -> str:
+    """Return the questions with these names as one text."""
+    fields = item["form"]["properties"]
+    return page.say("list.comma").join(page.say.pick(fields.get(name, {}).get("x-title")) or name for name in names)
+
+
+def _first_button(file: dict[str, Any], hidden: Collection[str]) -> str:
+    for name in (each for each in BEGINNING if each not in hidden):
+        has_choice = len(file["choices"].get(name, ())) > 1
+        if name in (*file["actions"], *file.get("decisions", ())) and not has_choice:
+            return name
+    return ""
+
+
+def _with_views(document: dict[str, Any], correction: Correction | None) -> dict[str, Any]:
+    """Return a document with one more member for each of its files: `shown_as` is `picture` or `pdf`, or empty if the
+    page cannot show the file."""
+    files = [each | {"shown_as": _shown_as(each)} for each in document["files"]]
+    return document | {"files": files, "ask": correction and correction.documents.get(document["code"])}
+
+
+def _shown_as(file: dict[str, Any]) -> str:
+    return _SHOWN_AS.get(file.get("media_type") or "", "") if file["status"] == "clean" else ""
+
+
+def _rows(
+    form: FilledForm | None, papers: Sequence[dict[str, Any]], file: dict[str, Any], correction: Correction | None
+) -> list[Row]:
+    """Return the rows of the page. First comes each document that proves answers according to the item (`x-shown-by`),
+    with these answers beside it. The last row has all other documents and answers."""
+    differing, can_be_asked = file.get("differs_from_account", ()), correction.fields if correction else {}
+    beside: dict[str, list[Answer]] = {each["code"]: [] for each in papers}
+    others: list[Answer] = []
+    for field in form.answered if form else ():
+        value = form.answer(field, masked=False) if form else ""
+        answer = Answer(field.label, value, field.name in differing, can_be_asked.get(field.name))
+        schema = file["item"]["form"]["properties"][field.name]
+        beside.get(schema.get("x-shown-by", ""), others).append(answer)
+    rows = [Row([each], beside[each["code"]]) for each in papers if beside[each["code"]]]
+    left = [each for each in papers if not beside[each["code"]]]
+    return [*rows, Row(left, others)] if left or others else rows
+
+
+def _lacking(file: dict[str, Any], common: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the documents that are missing. While the applicant has a request to hand them in, return none, since
+    another part of the page then names them."""
+    if not common["is_open"] or file["case"]["answer_by"]:
+        return []
+    return [each for each in common["documents"] if each["is_missing"] or each["may_follow"]]
+
+
+def _others(
+    file: dict[str, Any], common: Mapping[str, Any], correction: Correction | None, with_files: set[str]
+) -> list[dict[str, Any]]:
+    """Return the documents that have no file and are still not missing: staff have seen the original, the applicant has
+    declared the facts instead, or the document is optional."""
+    named = {each["code"]: each for each in common["documents"]}
+    lacking = {each["code"] for each in _lacking(file, common)}
+    can_be_asked = correction.documents if correction else {}
+    codes = [each for each in dict.fromkeys((*named, *can_be_asked)) if each not in with_files | lacking]
+    return [
+        {
+            "name": can_be_asked[code].label if code in can_be_asked else named[code]["name"],
+            "is_seen": code in named and named[code]["is_seen"],
+            "is_declared": code in named and named[code]["is_declared"],
+            "ask": can_be_asked.get(code),
+        }
+        for code in codes
+    ]
+
+
+def _typed_in_vain(file: dict[str, Any], posted: FormData, *, may_approve: bool) -> list[str]:
+    """Return texts that somebody has typed into fields that the page no longer has, because a colleague was faster. The
+    page shows them, so that they are not lost."""
+    possible = refusals.possible_in(file)
+    gone = [f"{action}.reason" for action in refusals.REASONED if action not in possible]
+    if not possible:
+        gone.append("note")
+    if not may_approve:
+        gone += approval_fields.names_in(posted)
+    if not (file.get("declaration_check") or {}).get("may_record"):
+        gone.append("check_note")
+    return [text for name in gone if (text := text_in(posted, name))]
+
+
+def _worklist(page: Page, posted: FormData, *, is_officer: bool) -> dict[str, Any]:
+    """Return data about the worklist from which an officer has opened the case: the link back to it, and the decision
+    that they have just made on the previous case."""
+    if not is_officer:
+        return {"from_list": {}, "list_at": "", "done": None}
+    asked = page.request.query_params
+    from_list = worklist.list_in(asked) or worklist.list_in(posted)
+    event, before = refusals.EVENTS.get(asked.get("did", "")), asked.get("before", "")
+    return {
+        "section": "/work",
+        "from_list": from_list,
+        "list_at": worklist.address_of(from_list),
+        "done": {"event": event, "number": before} if event and _NUMBER.fullmatch(before) else None,
+    }

@@ -1,0 +1,68 @@
+"""The steps of a case in words: where it is, what is ahead, and which step an entry of its history has finished."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from gateway.i18n import Catalogue
+from gateway.pages.documents.attachments import OPEN
+
+FINISHED: Final = "case.step-finished"
+_ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED)
+
+
+@dataclass(frozen=True, slots=True)
+class Current:
+    """The step in which an open case is. `is_awaited` says that the applicant has to confirm it now."""
+
+    name: str
+    is_awaited: bool
+
+
+def current_of(file: dict[str, Any], say: Catalogue) -> Current | None:
+    """Return the current step. Return `None` if the case has ended, or if its item names no steps."""
+    name = _name_of(_current(file), file, say)
+    is_awaited = file.get("steps", {}).get("is_awaited", False)
+    return Current(name, is_awaited) if name and file["case"]["status"] in OPEN else None
+
+
+def finished_in(file: dict[str, Any], say: Catalogue, entry: dict[str, Any]) -> str:
+    """Return the name of the step that this entry of the history has finished, or an empty text."""
+    return _name_of((entry.get("details") or {}).get("step"), file, say) if entry["event"] == FINISHED else ""
+
+
+def instructions_of(file: dict[str, Any]) -> str:
+    """Return what staff wrote to the applicant when they moved the case to its current step."""
+    entry: dict[str, Any] = next((each for each in reversed(file["history"]) if each["event"] in _ENTERING), {})
+    return (entry.get("note") or "") if entry.get("actor") in ("clerk", "officer") else ""
+
+
+def steps_of(file: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
+    """Return the usual steps of the procedure, without corrections. `state` says how far the case is: `done`, `here` or
+    `ahead`."""
+    current = _current(file)
+    steps = [step for step in file["item"].get("steps", ()) if not _is_aside(step, file)]
+    codes = [step["code"] for step in steps]
+    if current not in codes:
+        return []
+    here = len(codes) if file["case"]["status"] == "closed" else codes.index(current)
+    states = ("done" if n < here else "here" if n == here else "ahead" for n in range(len(steps)))
+    return [{"name": say.pick(step["name"]), "state": state} for step, state in zip(steps, states, strict=True)]
+
+
+def _is_aside(step: dict[str, Any], file: dict[str, Any]) -> bool:
+    """Return whether the page leaves out a step of the procedure because most cases never reach it. This is a
+    correction, or an end without an approval."""
+    usual = (file["item"]["steps"][0]["code"], *file.get("steps", {}).get("of_applicant", ()))
+    is_end = not step.get("next")
+    return (step["role"] == "applicant" and step["code"] not in usual) or (is_end and step["role"] != "platform")
+
+
+def _current(file: dict[str, Any]) -> str | None:
+    code: str | None = file.get("steps", {}).get("current", file["case"]["step"])
+    return code
+
+
+def _name_of(code: str | None, file: dict[str, Any], say: Catalogue) -> str:
+    return next((say.pick(step["name"]) for step in file["item"].get("steps", ()) if step["code"] == code), "")

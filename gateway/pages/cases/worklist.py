@@ -1,0 +1,213 @@
+"""The worklist of a department, for its officers."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import Mapping
+from functools import partial
+from types import MappingProxyType
+from typing import Annotated, Any, Final
+from urllib.parse import urlencode
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ServiceUnavailable
+from contracts.regions import area_of
+from gateway.cache import TimedCache
+from gateway.pages.cases import approval_fields
+from gateway.rpc.calls import InternalError
+from gateway.rpc_methods import cases, rating
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/work")
+
+A_PAGE = 50
+DONE = "done"
+SHOWN = (
+    *("all", "mine", "unassigned", "overdue", "waiting", "to-call"),
+    *("to-check", "to-confirm", "opinions", "escalated", DONE),
+)
+NOT_ASSIGNED = ("to-check", "to-confirm", "opinions", DONE)
+"""The worklists that have more than open cases of the department. Nobody can be assigned to these."""
+IF_ANY = ("to-call", "to-confirm", "opinions")
+"""The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
+FORMER = ("late",)
+"""Names of worklists that have no tab any more. Old addresses may still contain them."""
+MOST_COUNTED = 99
+COUNTS_SECONDS: Final = 5
+_ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
+
+
+@router.get("")
+async def show_work(
+    page: ThisPage,
+    shown: Annotated[str, Query(max_length=20)] = SHOWN[0],
+    cursor: Annotated[str | None, Query(max_length=200)] = None,
+    assigned: Annotated[str | None, Query(max_length=64)] = None,
+    given: Annotated[int | None, Query(ge=0, le=1000)] = None,
+    left: Annotated[int, Query(ge=0, le=1000)] = 0,
+    answered: bool = False,
+) -> Response:
+    """Show the open cases that the department handles. Those that the officer can work on now are at the top.
+
+    `assigned` is the account of an officer, to show only their cases, or what they have done today. `given` and `left`
+    say how many cases were just assigned, and how many were not. `answered` says that the officer has just given an
+    opinion.
+    """
+    return await _page(page, shown, cursor, assigned, given=given, left=left, has_answered=answered)
+
+
+async def _page(
+    page: Page,
+    shown: str,
+    cursor: str | None,
+    assigned: str | None,
+    status: int = 200,
+    given: int | None = None,
+    left: int = 0,
+    has_answered: bool = False,
+) -> Response:
+    chosen, me = shown if shown in SHOWN + FORMER else SHOWN[0], page.signed_in
+    work, others = await asyncio.gather(
+        page.call(cases.list_work, chosen, cursor, A_PAGE, me.name, assigned or None, me.username), _other_work(page)
+    )
+    known, zone = work.get("colleagues", []), page.request.app.state.zone
+    return page.render(
+        "cases/worklist.html",
+        status,
+        cases=work,
+        shown=chosen,
+        cursor=cursor,
+        assigned=assigned,
+        filters=_filters(work, chosen),
+        counts={name: _capped(count) for name, count in (work.get("counts", {}) | others).items()},
+        colleagues=[] if chosen in NOT_ASSIGNED else known,
+        owner=next((each for each in known if each["subject"] == assigned), None),
+        date_of=partial(page.say.date_of, zone=zone),
+        time_of=partial(page.say.time_of, zone=zone),
+        from_list=list_in({"shown": chosen, "assigned": assigned or ""}),
+        given=given,
+        left=left,
+        has_answered=has_answered,
+        just_granted=await approval_fields.just_granted(page),
+        is_unticked=status != 200,
+    )
+
+
+def _filters(work: dict[str, Any], chosen: str) -> list[str]:
+    """Return the tabs of the worklist. Only supervisors get a tab for escalated cases, since they look after them;
+    these cases are also in everybody's list. The tab for what was done today is left out if `cases` runs the former
+    release, which does not count that."""
+    counts = work.get("counts", {})
+    hidden = [each for each in IF_ANY if each != chosen and not counts.get(each)]
+    hidden += [name for name, place in (("escalated", work), (DONE, counts)) if name not in place]
+    return [each for each in SHOWN if each not in hidden]
+
+
+@router.get("/assignments")
+async def lead_back() -> Response:
+    return RedirectResponse("/work", 303)
+
+
+@router.post("/assignments")
+async def assign(page: ThisPage) -> Response:
+    """Assign cases to the ticked colleagues. These are the ticked cases, or all cases of the worklist from the top of
+    this page on."""
+    posted = await page.form()
+    shown, cursor, assigned = (text_in(posted, name)[:200] or None for name in ("shown", "cursor", "assigned"))
+    to = [str(each)[:64] for each in posted.getlist("to")]
+    ticked = _versions_in(posted)
+    if not to or not (ticked or "all" in posted):
+        return await _page(page, shown or SHOWN[0], cursor, assigned, 422)
+    place = {"shown": shown, "assigned": assigned, "cursor": cursor}
+    chosen = (None, place) if "all" in posted else (ticked,)
+    done = await page.call(cases.assign_cases, to, *chosen)
+    told = {"given": sum(done["given"].values()), "left": len(done["left"])}
+    if "all" in posted:
+        # one command assigns a limited number of cases. If there are more, the page shows the rest
+        told = {"cursor": done["next"], **told}
+    query = urlencode({name: value for name, value in (place | told).items() if value is not None})
+    return RedirectResponse(f"/work?{query}", 303)
+
+
+def _versions_in(posted: FormData) -> dict[str, int]:
+    """Return the cases that were ticked, each with the version that the page has shown."""
+    ticked = (str(each).partition(" ") for each in posted.getlist("case"))
+    return {number: int(version) for number, _, version in ticked if version.isdecimal() and len(version) < 10}
+
+
+async def _other_work(page: Page) -> dict[str, int]:
+    """Return how many messages and bad ratings wait for the department. `rating` is asked at most once in
+    `COUNTS_SECONDS`, however many officers look. If it does not answer, return nothing, and the page shows the cases
+    without these numbers."""
+    kept: TimedCache[dict[str, int]] = page.request.app.state.work_counts
+    try:
+        return await kept.get((page.actor.department, area_of(page.actor)), lambda: page.call(rating.get_work_counts))
+    except (ServiceUnavailable, InternalError):
+        return {}
+
+
+def _capped(count: int) -> str:
+    return f"{MOST_COUNTED}+" if count > MOST_COUNTED else str(count)
+
+
+@router.get("/next")
+async def show_next_case(
+    page: ThisPage, after: Annotated[str, Query(max_length=40)] = "", acted: bool = False
+) -> Response:
+    """Redirect to the next case without reserving it. Only pages that were opened before an upgrade have a link to this
+    address."""
+    return _lead_to(await page.call(cases.get_next_work, after, acted), {})
+
+
+@router.post("/next")
+async def take_next_case(page: ThisPage) -> Response:
+    """Reserve the next case for the officer, and redirect to it. This is the case after the present one that no
+    colleague has or is reading. The case stays reserved for some minutes.
+
+    If the officer has just taken an action, begin again with the case that is due first.
+    """
+    posted = await page.form()
+    number = await page.call(cases.take_next_work, text_in(posted, "after")[:40], "acted" in posted)
+    return _lead_to(number, list_in(posted))
+
+
+async def lead_on(page: Page, number: str, did: str, posted: FormData) -> Response:
+    """Redirect an officer to the next waiting case after they have taken an action. The page of this case also says
+    what they have just done."""
+    try:
+        following = await page.call(cases.take_next_work, number, True)
+    except (ServiceUnavailable, InternalError):
+        # the action was successful, even if there is no next case to show
+        return RedirectResponse(f"/cases/{number}?acted=1", 303)
+    told = {"did": did, "before": number}
+    if did in approval_fields.APPROVALS and any(text_in(posted, name) for name in approval_fields.names_in(posted)):
+        told[approval_fields.CONFIRM] = "1"
+        if following is None:
+            return RedirectResponse(_with_query("/work", list_in(posted) | told), 303)
+    return _lead_to(following, list_in(posted), told)
+
+
+def _lead_to(number: str | None, from_list: dict[str, str], told: Mapping[str, str] = MappingProxyType({})) -> Response:
+    if number is None:
+        return RedirectResponse(address_of(from_list), 303)
+    return RedirectResponse(_with_query(f"/cases/{number}", {**from_list, **told}), 303)
+
+
+def list_in(said: Mapping[str, Any] | FormData) -> dict[str, str]:
+    """Return the filters of the worklist from which an officer came. They are in the address of the page or in its
+    form. Without filters, the result is empty."""
+    shown, assigned = str(said.get("shown", "")), str(said.get("assigned", ""))
+    found = {"shown": shown} if shown in SHOWN[1:] + FORMER else {}
+    return found | ({"assigned": assigned} if _ACCOUNT.fullmatch(assigned) else {})
+
+
+def address_of(from_list: dict[str, str]) -> str:
+    return _with_query("/work", from_list)
+
+
+def _with_query(path: str, query: dict[str, str]) -> str:
+    return f"{path}?{urlencode(query)}" if query else path

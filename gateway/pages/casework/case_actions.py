@@ -1,0 +1,248 @@
+"""Handles the forms on the page of a case: an action, perhaps after a question, or an internal note."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+from urllib.parse import urlencode
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.clock_entries import BY_CLOCK
+from contracts.errors import (
+    ActionNotAllowed,
+    CaseChanged,
+    CorrectionAlreadyRequested,
+    InvalidInput,
+    NotPermitted,
+)
+from gateway.auth.channels import KIOSK_PLACE, WEB_PLACE
+from gateway.pages.cases import (
+    action_forms,
+    approval_fields,
+    certificate_conflict,
+    refusals,
+    second_officer_panel,
+    worklist,
+)
+from gateway.pages.cases.detail import read_file, show_page
+from gateway.pages.casework import second_officer_confirmation
+from gateway.pages.documents import certificate_photo, evidence
+from gateway.pages.documents.attachments import document_names
+from gateway.problems import sentence
+from gateway.rpc_methods import cases
+from gateway.web import edit_conflicts
+from gateway.web.confirm_page import Question, ask_first, is_left, is_sure
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.templates import whose
+
+router = APIRouter(prefix="/cases")
+
+NEXT: Final = "next"
+
+_MOVED_ON: Final = {409: "case.action-too-late", 412: "case.changed-meanwhile"}
+"""The text that the page shows if an action was refused because the case has changed since somebody read it. It depends
+on the HTTP status of the refusal."""
+
+
+@router.get("/{number:code}/actions")
+async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Response:
+    """Show the question whether the applicant really wants to withdraw a case. For any other action, redirect to the
+    case.
+
+    Actions are posted to this address. Browsers also open it with GET if somebody reloads the page that answered a
+    post, or reads that page in another language.
+    """
+    address = f"{page.place.base}/cases/{number}"
+    if action != "withdraw":
+        return RedirectResponse(address, 303)
+    file = await page.call(cases.get_case_file, number)
+    if action not in file["actions"]:
+        return RedirectResponse(address, 303)
+    name = page.say.pick(file["case"]["item_name"]) + whose(file["case"], page.place is KIOSK_PLACE)
+    return ask_first(
+        page,
+        Question(
+            title=page.say("sure.withdraw", name=name),
+            ends=[page.say("sure.withdraw-ends"), *([page.say("sure.withdraw-part")] if file["joint"] else [])],
+            button=page.say("sure.withdraw-button"),
+            keep=page.say("sure.withdraw-keep"),
+            page=address,
+            address=f"{address}/actions",
+            fields=[("action", action), ("_version", str(file["case"]["sequence"]))],
+        ),
+    )
+
+
+@router.post("/{number:code}/actions")
+async def act_on_case(page: ThisPage, number: str) -> Response:
+    posted = await page.form()
+    action = _action_in(posted)
+    if is_left(posted) or ("action" in posted and not action):
+        # no action was chosen: somebody has pressed Enter in a field, or has gone back from a question. Show the form
+        # with what was typed
+        return await show_page(page, number, posted=posted)
+    if action in refusals.REASONED:
+        fault = refusals.fault_of(refusals.note_in(posted, action), page.say) if is_sure(posted) else ""
+        if fault or not is_sure(posted):
+            return await _ask_before_refusing(page, number, action, posted, fault)
+    return await _act(page, number, action, posted)
+
+
+def _action_in(posted: FormData) -> str:
+    """Return the name of the action that was chosen. There are two kinds of buttons for it: those named `action` lead
+    back to the case, and those named `next` to the next case."""
+    return text_in(posted, NEXT) or text_in(posted, "action")
+
+
+async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, fault: str) -> Response:
+    """Ask for the reason of a refusal, and show its consequences. Nothing has happened yet, so this page may be
+    reloaded."""
+    file = await read_file(page, number)
+    if _has_changed(file, evidence.version_in(posted)):
+        return await _show_changed(page, file, action, posted, 412)
+    if action not in refusals.possible_in(file):
+        return await _show_changed(page, file, action, posted, 409)
+    refusal = refusals.refusal_of(file, action, posted, page.say, fault)
+    asked_again = [*refusal.fields, (f"{action}.reason", refusal.reason)]
+    status = 422 if fault else 200
+    section = "/work" if NEXT in posted else "/cases"
+    return page.render(
+        "shared/refusal.html", status, posted=asked_again, refusal=refusal, case=file["case"], section=section
+    )
+
+
+def _has_changed(file: dict[str, Any], read: list[int] | None) -> bool:
+    """Return whether somebody has changed the case since the version that staff have `read`. Entries that the platform
+    writes by itself as time passes do not count."""
+    if read is None or read == [file["case"]["sequence"]]:
+        return False
+    since = [entry for entry in file["history"] if entry["sequence"] > read[0]]
+    return not since or any(entry["event"] not in BY_CLOCK for entry in since)
+
+
+async def _act(page: Page, number: str, action: str, posted: FormData) -> Response:
+    try:
+        posted = await _save_internal_note(page, number, posted)
+        note = refusals.note_in(posted, action)
+        await _do(page, number, action, note, posted)
+    except (ActionNotAllowed, CaseChanged) as error:
+        file = await read_file(page, number)
+        return await _show_changed(page, file, action, posted, 412 if isinstance(error, CaseChanged) else 409)
+    except CorrectionAlreadyRequested:
+        return await show_page(page, number, 409, page.say("case.correction-once"), posted=posted)
+    except NotPermitted as error:
+        if second_officer_panel.is_needed(error):
+            return await second_officer_confirmation.ask(
+                page, number, action, note, versions=evidence.version_in(posted)
+            )
+        return await show_page(page, number, 403, page.say("case.action-not-yours"), posted=posted)
+    except InvalidInput as error:
+        return await _ask_for_more(page, number, action, posted, error)
+    return await _lead_on(page, number, action, posted)
+
+
+async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
+    """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
+    if certificate_conflict.is_needed(error):
+        return await certificate_conflict.ask(page, number, posted, error)
+    if approval_fields.is_wrong(error.faults):
+        return await show_page(page, number, 422, posted=posted, faults=error.faults)
+    if all(fault["rule"] == "original" for fault in error.faults):
+        return await _ask_whether_seen(page, number, action, posted)
+    if action in refusals.REASONED:
+        return await _ask_before_refusing(page, number, action, posted, sentence(error.faults[0], page.say))
+    at = "note" if error.faults[0]["pointer"] in ("/note", "/action") else "actions"
+    return await show_page(page, number, 422, _note_fault(page, error, action), at, posted=posted)
+
+
+async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> None:
+    if action == certificate_photo.ASK:
+        await page.call(cases.ask_for_photo, number)
+        return
+    details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
+    await page.call(cases.act_on_case, number, action, note or None, None, details, version)
+
+
+async def _show_changed(page: Page, file: dict[str, Any], action: str, posted: FormData, status: int) -> Response:
+    """Show the case as it is now, because it has changed since the page was opened. But if the change is the result of
+    this same form, the button was only pressed twice. Then continue as after a successful action."""
+    number, note = file["case"]["number"], refusals.note_in(posted, action)
+    version = evidence.version_in(posted)
+    if version and refusals.is_done(file, action, note, version[0]):
+        return await _lead_on(page, number, action, posted)
+    return await show_page(page, number, status, page.say(_MOVED_ON[status]), posted=posted, file=file)
+
+
+async def _lead_on(page: Page, number: str, action: str, posted: FormData) -> Response:
+    """Redirect after an action. Officers who pressed a button named `next` get to the next case, and everybody else
+    back to this one."""
+    is_officer = page.actor.has_role("officer")
+    if NEXT in posted and is_officer and page.place is WEB_PLACE:
+        return await worklist.lead_on(page, number, action, posted)
+    told = worklist.list_in(posted) | ({"acted": "1"} if is_officer else {})
+    return RedirectResponse(f"{page.place.base}/cases/{number}{'?' if told else ''}{urlencode(told)}", 303)
+
+
+async def _save_internal_note(page: Page, number: str, posted: FormData) -> FormData:
+    """Save the internal note if one was typed beside the action. Return the form without it."""
+    text = text_in(posted, "text")
+    if not text:
+        return posted
+    await page.call(cases.add_note, number, text, *_notes_read(posted))
+    return FormData([(name, value) for name, value in posted.multi_items() if name != "text"])
+
+
+def _notes_read(posted: FormData) -> tuple[int, ...]:
+    """Return the number of notes that the page has shown, as an argument for `cases`. A page that was opened before an
+    upgrade does not say it."""
+    read = edit_conflicts.revision_in(posted, edit_conflicts.LAST_READ)
+    return () if read is None else (read,)
+
+
+async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormData) -> Response:
+    """Show a page that asks staff whether they have seen the originals of the missing documents. Unless they confirm
+    this, they cannot accept a case without a required document."""
+    file = await page.call(cases.get_case_file, number)
+    named = {each["document"] for each in (action_forms.details_in(posted, action) or {}).get("missing", ())}
+    names = document_names(file["item"], page.say)
+    unseen = [code for code in file.get("unseen", ()) if code not in named]
+    kept = [(name, str(value)) for name, value in posted.multi_items() if name not in ("seen", "action", NEXT)]
+    return page.render(
+        "shared/originals.html",
+        status=422,
+        number=number,
+        button=NEXT if NEXT in posted else "action",
+        action=action,
+        kept=kept,
+        unseen=[(code, names.get(code, code)) for code in unseen],
+    )
+
+
+def _note_fault(page: Page, error: InvalidInput, action: str = "") -> str:
+    fault = error.faults[0]
+    if fault["rule"] == "required":
+        if action == "request_correction":
+            return page.say("staff-case.nothing-asked")
+        return page.say("case.note-needed" if fault["pointer"] == "/note" else "case.choice-needed")
+    return sentence(fault, page.say)
+
+
+@router.post("/{number:code}/notes")
+async def add_note(page: ThisPage, number: str) -> Response:
+    posted = await page.form()
+    try:
+        await page.call(cases.add_note, number, text_in(posted, "text"), *_notes_read(posted))
+    except InvalidInput as error:
+        return await show_page(page, number, 422, _note_fault(page, error), posted=posted)
+    if refusals.note_of_page(posted) or refusals.reasons_in(posted):
+        # the text for the applicant has not been sent yet, so the page shows it again
+        rest = [(name, value) for name, value in posted.multi_items() if name != "text"]
+        return await show_page(page, number, posted=FormData(rest))
+    return RedirectResponse(f"{page.place.base}/cases/{number}#notes", 303)
+
+
+@router.get("/{number:code}/notes")
+async def return_from_notes(page: ThisPage, number: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/cases/{number}", 303)

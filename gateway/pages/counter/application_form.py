@@ -1,0 +1,320 @@
+"""The form of a service at the counter, on a single page. Known answers are filled in, the documents are below the
+questions, and one button files the application.
+
+The answers are saved in a draft, as everywhere, so none is lost. The clerk submits the form on behalf of the citizen,
+and accepts the case in their own name.
+"""
+
+from __future__ import annotations
+
+import logging
+import uuid
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from types import MappingProxyType
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import (
+    DraftChanged,
+    InvalidInput,
+    ItemVersionOutdated,
+    NotFiledHere,
+    NotFound,
+    ServiceError,
+    TooManyDrafts,
+)
+from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.sessions import Visitor
+from gateway.pages.cases.staff_view import answers_in_words
+from gateway.pages.counter.clerk_actions import act, clerk_of
+from gateway.pages.counter.visit import ACCEPT
+from gateway.pages.documents.attachments import are_refused, described, document_names, faults_at, is_gone, take_chosen
+from gateway.pages.documents.declarations import declarable
+from gateway.pages.documents.evidence import offers
+from gateway.pages.filing.autosave import item_of, save_draft
+from gateway.pages.filing.costs import costs_in
+from gateway.pages.filing.draft_context import ALL, Opened, address_of, open_draft
+from gateway.pages.filing.questions import changes_in
+from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
+from gateway.pages.filing.wrong_applicant_warning import doubts_of_number
+from gateway.pages.forms.fields import Field
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.rpc_methods import cases
+from gateway.usecases.filing import account_of
+from gateway.usecases.prefill import begin_draft
+from gateway.web.csrf import WITH_CAMERA
+from gateway.web.page import Page, ThisPage, text_in
+
+log = logging.getLogger(__name__)
+router = APIRouter()
+
+OK: Final = 200
+SUBMIT: Final = "submit"
+SCAN: Final = "scan"
+"""The value of the button that saves the form and opens the page for uploading files."""
+PAPERS: Final = "_paper"
+"""The name of the hidden fields with the codes of all documents that the clerk has to look at before accepting the
+case."""
+PHOTO: Final = "_photo"
+"""The name of the hidden field with the code of the photo that the clerk has to take before accepting the case."""
+EVERY_PAPER: Final = "_every_paper"
+TOLD: Final = "_repeat"
+"""The name of the hidden fields with the numbers of cases of which the page has told the clerk, because they have the
+same answers."""
+MOST_PAPERS: Final = 50
+
+
+@router.post("/items/{code:code}/form")
+async def open_form(page: ThisPage, code: str) -> Response:
+    """Begin a draft, or continue the one that the citizen already has. In both cases, fill in everything that is known
+    by now.
+
+    During a visit, the same button always leads to the same draft, unless that was filed.
+    """
+    posted = await page.form()
+    own = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{page.signed_in.secret} {code}"))
+    key = text_in(posted, "draft")[:64] or own
+    try:
+        draft = await begin_draft(page, code, key)
+    except NotFound:
+        draft = await begin_draft(page, code, str(uuid.uuid4()))
+    except TooManyDrafts:
+        return RedirectResponse(f"{VISIT_PLACE.base}/items/{code}/apply", 303)
+    return RedirectResponse(f"{address_of(page, draft)}/form", 303)
+
+
+@router.get("/items/{code:code}/form")
+async def return_to_item(code: str) -> Response:
+    return RedirectResponse(f"{VISIT_PLACE.base}/items/{code}", 303)
+
+
+@router.get("/drafts/{draft:code}/form")
+async def show_form(page: ThisPage, draft: str) -> Response:
+    opened = await open_draft(page, draft)
+    if "parts" in opened.item or opened.draft["newer"]:
+        # a form for several departments has pages of its own, and so has one that is outdated
+        return RedirectResponse(f"{opened.address}/questions/{ALL}" if "parts" in opened.item else opened.address, 303)
+    return _page(page, opened, opened.form.without_gaps(), Ticks())
+
+
+@router.post("/drafts/{draft:code}/form")
+async def file_form(page: ThisPage, draft: str) -> Response:
+    posted = await take_chosen(page, lambda _: {"draft": draft})
+    item = await item_of(page, draft, posted)
+    form, ticks, wish = FilledForm.posted(item, posted, page.say), _ticks_in(posted), text_in(posted, "wish")
+    if wish == SCAN:
+        changes = changes_in(posted, item, FilledForm.posted(item, posted, page.say, is_whole=False))
+        await save_draft(page, draft, item["code"], changes, posted)
+        return RedirectResponse(f"{address_of(page, draft)}/documents", 303)
+    more = form.newly_asked(posted)
+    if more or wish not in (SUBMIT, ACCEPT):
+        # somebody has pressed Enter in a field, or an answer has made another question necessary
+        return _page(page, await open_draft(page, draft), more or form, ticks)
+    account = await account_of(page.rpc, page.actor)
+    other_person = doubts_of_number(page, item, form.content, account)
+    form = form.also_doubting(other_person)
+    if held_up := await _look_first(page, draft, item, form, posted, is_other_person=bool(other_person)):
+        return held_up
+    # find out who the clerk is before anything is filed, since their session may have ended
+    clerk = await clerk_of(page)
+    try:
+        case = await _submit(page, draft, item, form, ticks, await _save(page, draft, item, posted), account)
+    except DraftChanged as error:
+        return await _show_changed(page, draft, ticks, error)
+    except (InvalidInput, NotFiledHere, ItemVersionOutdated) as error:
+        return await _refused(page, draft, item, form, ticks, error)
+    if wish == ACCEPT:
+        await _accept(page, clerk, case)
+    return RedirectResponse(f"{VISIT_PLACE.base}/cases/{case['number']}/receipt", 303)
+
+
+async def _show_changed(page: Page, draft: str, ticks: Ticks, error: DraftChanged) -> Response:
+    """Show the form again with the answers that the citizen has given elsewhere since it was opened. If the clerk has
+    typed a different answer, it stays in its field, and the page also shows the saved one."""
+    opened = await open_draft(page, draft)
+    if isinstance(error, AnsweredTwice):
+        form = opened.form_with([], error.typed).with_conflicts(error.conflicts)
+        return _page(page, opened, form, ticks, status=409)
+    told = page.say("counter.changed-meanwhile")
+    return _page(page, opened, opened.form.without_gaps(), ticks, status=409, told=told)
+
+
+async def _refused(
+    page: Page,
+    draft: str,
+    item: dict[str, Any],
+    form: FilledForm,
+    ticks: Ticks,
+    error: InvalidInput | NotFiledHere | ItemVersionOutdated,
+) -> Response:
+    if isinstance(error, ItemVersionOutdated):
+        page.items.forget(item["code"])
+        return RedirectResponse(f"{address_of(page, draft)}?outdated=1", 303)
+    opened = await open_draft(page, draft)
+    if isinstance(error, NotFiledHere):
+        return _page(page, opened, form, ticks, status=409, told=where_to_go(page, error))
+    at, others = faults_at(error.faults, item, page)
+    return _page(page, opened, form.with_faults(others, document_names(item, page.say)), ticks, status=422, at=at)
+
+
+def _ticks_in(posted: FormData) -> Ticks:
+    ticks = Ticks.posted(posted)
+    return replace(ticks, seen=_papers_in(posted)) if EVERY_PAPER in posted else ticks
+
+
+def _papers_in(posted: FormData) -> list[str]:
+    return [str(code)[:64] for code in posted.getlist(PAPERS)[:MOST_PAPERS]]
+
+
+def _faults_of_papers(page: Page, posted: FormData, ticks: Ticks) -> dict[str, str]:
+    """Return what the clerk still has to do before they can accept the case, by the codes of the documents: look at an
+    original, or take the photo that the certificate shows. If there is anything, the form is not filed."""
+    there = {*ticks.seen, *ticks.declarations, *ticks.consents}
+    faults = {code: page.say("counter.look-at") for code in _papers_in(posted) if code not in there}
+    photo = text_in(posted, PHOTO)[:64]
+    return faults | ({photo: page.say("counter-photo.needed")} if photo and not page.told_of_files else {})
+
+
+async def _look_first(
+    page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData, *, is_other_person: bool
+) -> Response | None:
+    """Answer with the form again if the clerk has to do something before filing. They may have to see originals, take a
+    photo, or check odd answers or other cases with the same answers. Odd answers and other cases stop the filing only
+    once."""
+    ticks = _ticks_in(posted)
+    faults = _faults_of_papers(page, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
+    form = form.asking_about(posted)
+    is_lacking = bool(faults) or form.has_faults or (are_refused(page) and not is_gone(page))
+    repeats = await _repeats(page, draft, item, form)
+    if not is_lacking and {each["number"] for each in repeats} <= {str(number) for number in posted.getlist(TOLD)}:
+        return None
+    status = 422 if is_lacking else OK
+    opened = await open_draft(page, draft)
+    return _page(page, opened, form, ticks, status=status, at=faults, repeats=repeats, is_other_person=is_other_person)
+
+
+async def _repeats(page: Page, draft: str, item: dict[str, Any], form: FilledForm) -> Sequence[dict[str, Any]]:
+    """Return other cases with the same answers, if the item has answers that may be used only once (`counts_once`). The
+    clerk sees these cases before filing, because the same button may also accept the case."""
+    if not item.get("counts_once"):
+        return ()
+    found: list[dict[str, Any]] = await page.call(cases.get_repeats, item["code"], form.content, draft)
+    return found
+
+
+async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) -> int | None:
+    """Save the answers that are on the page in the draft, and return its revision. Return `None` if the draft was
+    already filed or deleted.
+
+    Raise `DraftChanged` if the citizen has changed an answer elsewhere that the clerk has not seen, and `AnsweredTwice`
+    if the clerk has typed another one.
+    """
+    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.say, is_whole=False))
+    try:
+        saved = await save_draft(page, draft, item["code"], changes, posted)
+    except NotFound:
+        return None
+    revision, conflicts = int(saved["revision"]), saved["conflicts"]
+    if conflicts:
+        raise AnsweredTwice(draft, revision, {each["field"]: each["refused"] for each in conflicts}, conflicts)
+    if any(value != changes.get(name) for name, value in saved["changed"].items()):
+        raise DraftChanged(draft, revision)
+    return revision
+
+
+async def _submit(
+    page: Page,
+    draft: str,
+    item: dict[str, Any],
+    form: FilledForm,
+    ticks: Ticks,
+    revision: int | None,
+    account: dict[str, Any] | None,
+) -> dict[str, Any]:
+    """File the case with the answers that are on the page. The draft's id is the idempotency key, so the same form
+    cannot be filed twice. `revision` is the one of the draft with these answers."""
+    said: dict[str, Any] = {
+        "consents": ticks.consents or None,
+        "declarations": ticks.declarations or None,
+        "account": account,
+    }
+    if ticks.seen:
+        said["seen"] = ticks.seen
+    if revision is not None:
+        said["revision"] = revision
+    filed: dict[str, Any] = await page.call(
+        cases.submit_case, item["code"], form.content, draft, item.get("version"), **said
+    )
+    return filed
+
+
+async def _accept(page: Page, clerk: Visitor, case: dict[str, Any]) -> None:
+    """Accept the case that was just filed, in the clerk's own name. If this fails, the case stays submitted, and the
+    next page says so."""
+    try:
+        await act(page, clerk, case["number"], ACCEPT, seen=())
+    except ServiceError as error:
+        log.info("a case that was filed at a counter is not accepted there: %s", type(error).__name__)
+
+
+def _brief(form: FilledForm) -> FilledForm:
+    """Return the form without the hints of those questions that already have an answer. A clerk only has to check
+    these, and needs to see the whole form at once."""
+    parts = tuple(
+        replace(part, fields=tuple(replace(each, hint="") if _is_settled(each) else each for each in part.fields))
+        for part in form.sections
+    )
+    return replace(form, sections=parts)
+
+
+def _is_settled(field: Field) -> bool:
+    return field.has_answer and not field.fault
+
+
+def _page(
+    page: Page,
+    opened: Opened,
+    form: FilledForm,
+    ticks: Ticks,
+    *,
+    status: int = OK,
+    at: Mapping[str, str] = MappingProxyType({}),
+    told: str = "",
+    repeats: Sequence[dict[str, Any]] = (),
+    is_other_person: bool = False,
+) -> Response:
+    """Answer with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other
+    cases with the same answers."""
+    item, found, say = opened.item, opened.found["documents"], page.say
+    documents = described(item, found, page, faults=at)
+    lacking = [each for each in documents if each["is_required"] and not each["is_handed_in"]]
+    asked = [field for section in form.sections for field in section.fields if field.is_asked]
+    return page.render(
+        "counter/application_form.html",
+        status=status,
+        headers=WITH_CAMERA,
+        item=item,
+        form=_brief(form.for_browser(None)),
+        draft=opened.draft,
+        address=opened.address,
+        documents=documents,
+        papers=[each for each in lacking if not each["is_printed"]],
+        photo=next((each for each in lacking if each["is_printed"]), None),
+        seen=ticks.seen,
+        told=told,
+        is_other_person=is_other_person,
+        repeats=repeats or opened.found.get("repeats", ()),
+        answers_in_words=partial(answers_in_words, item, page),
+        first=next((each.name for each in asked if status == OK and each.is_required and not each.has_answer), ""),
+        start={"hindrances": opened.found.get("hindrances", ())},
+        existing=opened.found.get("existing", ()),
+        costs=costs_in(opened.found, say),
+        offers=offers(item, say, ticks.consents),
+        declaring="application",
+        declarable=declarable(item, found, say, ticks.declarations),
+    )

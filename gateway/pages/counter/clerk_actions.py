@@ -1,0 +1,28 @@
+"""Actions that a clerk takes in their own name during a visit, and not in the name of the citizen."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from gateway.auth.channels import HALL_PLACE
+from gateway.auth.sessions import CLERK, Visitor, WebSessions
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, SignInNeeded
+from gateway.web.redirects import page_of
+
+
+async def clerk_of(page: Page) -> Visitor:
+    """Return the clerk who serves the citizen in this visit. Raise `SignInNeeded` if the clerk's session has ended, or
+    if another clerk has signed in."""
+    sessions: WebSessions = page.request.app.state.web_sessions
+    secret = page.cookies.read(page.request, CLERK)
+    clerk = await sessions.visitor(secret, HALL_PLACE.client) if secret else None
+    if clerk is None or clerk.actor.subject != page.signed_in.actor.act:
+        raise SignInNeeded(page_of(page.request))
+    return clerk
+
+
+async def act(page: Page, clerk: Visitor, number: str, action: str, **details: Any) -> dict[str, Any]:
+    """Take an action in the clerk's own name, and return the case."""
+    done: dict[str, Any] = await page.rpc.by(clerk.actor).call(cases.act_on_case, number, action, None, None, details)
+    return done

@@ -1,0 +1,60 @@
+"""At the counter, a clerk confirms that they have seen a person's card. The account then has the third level of
+assurance."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from gateway.rpc_methods import identity
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/hall/assurance")
+
+ROLE = "clerk"
+_WRONG_NUMBER = ("format", "id_number")
+_FAULTS = {
+    ("/id_number", "unique"): ("taken", "id_number"),
+    ("/former", "format"): ("format", "former"),
+    ("/name", "required"): ("no-name", "name"),
+    ("/name", "same"): ("other-name", "name"),
+}
+"""For each fault that `identity` may find: which text says so, and at which field."""
+
+MAX_USERNAME, MAX_NUMBER, MAX_NAME = 254, 40, 100
+
+
+@router.get("")
+async def show_form(page: ThisPage) -> Response:
+    _require_clerk(page)
+    return _page(page)
+
+
+@router.post("")
+async def raise_assurance(page: ThisPage) -> Response:
+    _require_clerk(page)
+    posted = await page.form()
+    username, number = text_in(posted, "username")[:MAX_USERNAME], text_in(posted, "id_number")[:MAX_NUMBER]
+    former, name = text_in(posted, "former")[:MAX_NUMBER] or None, text_in(posted, "name")[:MAX_NAME] or None
+    try:
+        raised = await page.call(identity.raise_assurance, username, number, former, name)
+    except NotFound:
+        return _page(page, 404, "unknown", "username")
+    except InvalidInput as error:
+        return _page(page, 422, *_FAULTS.get((error.faults[0]["pointer"], error.faults[0]["rule"]), _WRONG_NUMBER))
+    except TooManyAttempts:
+        return _page(page, 429, "limited", "id_number")
+    return _page(page, raised=raised)
+
+
+def _page(
+    page: Page, status: int = 200, fault: str = "", field: str = "", raised: dict[str, object] | None = None
+) -> Response:
+    # do not show again what was typed: the next person at the counter also sees the screen
+    return page.render("counter/identity_check.html", status=status, fault=fault, at=field, raised=raised)
+
+
+def _require_clerk(page: Page) -> None:
+    if not page.signed_in.actor.has_role(ROLE):
+        raise NotPermitted("hall")

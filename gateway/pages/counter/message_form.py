@@ -1,0 +1,89 @@
+"""A message to a department that a clerk types for the person at the counter, such as a complaint. The person reads it
+before it is sent, and gets a receipt. After that, the clerk can open neither the message nor its answer."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from contracts.errors import InvalidInput, NotFound, TooManyAttempts
+from gateway.input_limits import MAX_MESSAGE
+from gateway.pages.feedback.message_form import KINDS, departments_of
+from gateway.problems import sentence
+from gateway.rpc_methods import rating
+from gateway.usecases.message_routing import find_target
+from gateway.web.case_number_input import InAddress
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/message")
+
+COMPLAINT: Final = "complaint"
+FIELDS: Final = ("kind", "text", "department", "case", "key")
+SEND: Final = "send"
+CHECK: Final = "check"
+
+
+@router.get("")
+async def show_form(page: ThisPage, case: InAddress = "") -> Response:
+    _ = page.signed_in
+    # the form contains the message's key, so that sending it twice writes one message
+    typed = {"kind": COMPLAINT, "text": "", "department": "", "case": case, "key": str(uuid.uuid4())}
+    return await _show(page, typed)
+
+
+@router.post("")
+async def write(page: ThisPage) -> Response:
+    """Show the person what the clerk has typed, or send it after the person has read it. The receipt is the answer to
+    the post, because no address may lead to it later."""
+    posted = await page.form()
+    typed = {name: text_in(posted, name) for name in FIELDS}
+    wish = text_in(posted, "wish")
+    if wish not in (SEND, CHECK):
+        return await _show(page, typed)
+    if fault := _fault_of(page, typed["text"]):
+        return await _show(page, typed, 422, {"text": fault})
+    if wish == CHECK:
+        names = dict(await departments_of(page))
+        return page.render("counter/message_sheet.html", typed=typed, to=names.get(typed["department"], ""), sent=None)
+    return await _send(page, typed)
+
+
+async def _send(page: Page, typed: Mapping[str, str]) -> Response:
+    said: dict[str, Any] = {"kind": typed["kind"], "text": typed["text"], "department": typed["department"] or None}
+    try:
+        target = await find_target(page.rpc, page.items, page.actor, said, typed["case"] or None)
+        sent = await page.call(rating.write_at_counter, said, *target, typed["key"] or None)
+    except InvalidInput as error:
+        faults = {fault["pointer"][1:]: sentence(fault, page.say) for fault in error.faults}
+        return await _show(page, typed, 422, faults)
+    except NotFound:
+        return await _show(page, typed, 422, {"case": page.say("message.no-such-case")})
+    except TooManyAttempts as error:
+        minutes = max(1, round(int(error.args[0]) / 60))
+        return await _show(page, typed, 429, {"text": page.say("message.too-many", minutes=minutes)})
+    to = page.say.word("department", sent["department"])
+    return page.render("counter/message_sheet.html", typed=typed, to=to, sent=sent)
+
+
+def _fault_of(page: Page, text: str) -> str:
+    if not text.strip():
+        return page.say("counter-message.empty")
+    return page.say("counter-message.too-long", most=MAX_MESSAGE) if len(text) > MAX_MESSAGE else ""
+
+
+async def _show(
+    page: Page, typed: Mapping[str, str], status: int = 200, faults: Mapping[str, str] = MappingProxyType({})
+) -> Response:
+    return page.render(
+        "counter/message_form.html",
+        status,
+        typed=typed,
+        faults=faults,
+        kinds=KINDS,
+        departments=await departments_of(page),
+    )

@@ -1,0 +1,297 @@
+"""The counter: a clerk signs in and reads a citizen's card, and then acts for this citizen in the clerk's own name (RFC
+8693)."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable
+from typing import Annotated
+
+from fastapi import APIRouter, HTTPException, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import (
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    ServiceUnavailable,
+    SessionEnded,
+    TooManyAttempts,
+)
+from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.sessions import CLERK, MESSENGER, SESSION, VISIT, Visitor, leave
+from gateway.pages.auth.oauth_client_flow import HALL, begin, finish
+from gateway.pages.cases import search
+from gateway.pages.counter import card_reader
+from gateway.pages.counter.card_reader import Card
+from gateway.pages.counter.visit import end_former, without_visit
+from gateway.problems import sentence
+from gateway.rpc.calls import InternalError
+from gateway.rpc_methods import identity
+from gateway.web import form_recovery
+from gateway.web.error_handlers import on_error
+from gateway.web.page import Page, SignInNeeded, ThisPage, text_in
+from gateway.web.redirects import MAX_ADDRESS, local_path
+
+router = APIRouter(prefix="/hall")
+
+ROLE = "clerk"
+Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
+
+MAX_NUMBER, MAX_CHALLENGE, MAX_CODE, MAX_NAME = 40, 100, 20, 100
+TARGET = "/hall/"
+AWAITED = "awaited"
+"""The name of a field with the id of an unsent form. The clerk typed it for the citizen in an earlier visit, and it is
+filled in again when the citizen returns."""
+CARD = "sealed_card"
+"""The name of a field with the encrypted number of a card that was read on the previous page (`cards.sealed`)."""
+UNSENT_AT, LEFT = "unsent_at", "left"
+"""The names of two fields with the address of a page on which a form was not sent: where the next card was read, and
+where the clerk decides what becomes of the form."""
+SAVING_SECONDS = 10
+"""How long a browser needs at most to save a draft while it leaves the draft's page."""
+
+
+@router.get("/login")
+async def start_sign_in(page: ThisPage, next: Next = TARGET) -> Response:  # noqa: A002 the address's own word
+    if not page.request.app.state.settings.has_hall:
+        raise HTTPException(404)
+    return begin(page.request, HALL, next if next.startswith(TARGET) else TARGET)
+
+
+@router.get("/callback")
+async def finish_sign_in(page: ThisPage, code: str = "", state: str = "", error: str = "", iss: str = "") -> Response:
+    response = await finish(page, HALL, code=code, state=state, error=error, iss=iss)
+    secret = page.cookies.read(page.request, VISIT)
+    if secret:
+        visits = page.request.app.state.visits
+        visits.forget(secret)
+        if await visits.visitor(secret) is None:
+            # the visit belongs to the previous clerk at this counter, and has ended with their session
+            return without_visit(response, page)
+    return response
+
+
+@router.get("")
+async def go_to_counter() -> Response:
+    """Redirect people who type the address without the last slash: all pages of the counter are below it
+    (`gateway.auth.channels`)."""
+    return RedirectResponse(TARGET, 303)
+
+
+@router.get("/")
+async def show_counter(page: ThisPage) -> Response:
+    require_clerk(page)
+    if page.cookies.read(page.request, VISIT):
+        return RedirectResponse("/hall/visit/", 303)
+    return _counter(page, awaited=page.unsent.id if page.unsent else "")
+
+
+@router.post("/visits")
+async def begin_visit(page: ThisPage) -> Response:
+    """Begin a visit with a card that was read, or with a code that the citizen reads out from their phone. A person
+    without an account gets one from their card and name.
+
+    The previous visit ends first, even if the new one cannot begin, because another person is at the counter now.
+    """
+    clerk = require_clerk(page)
+    posted = await page.form()
+    awaited = text_in(posted, AWAITED)[:MAX_CHALLENGE]
+    if challenge := text_in(posted, "challenge")[:MAX_CHALLENGE]:
+        await end_former(page)
+        return await _refused_without_visit(page, _begin_by_code(page, challenge, posted, awaited))
+    if case := _case_in(text_in(posted, "id_number")):
+        return RedirectResponse(f"/cases/{case}", 303)
+    known = text_in(posted, CARD)
+    card = (
+        card_reader.opened(page.request, known, clerk)
+        if known
+        else Card(card_reader.number_in(text_in(posted, "id_number")))
+    )
+    if left := _left_unsent(page, posted):
+        return _ask_about_unsent(page, clerk, card.number, left)
+    await end_former(page, card.former)
+    name = text_in(posted, "name")[:MAX_NAME] if "name" in posted else None
+    sealed = card_reader.sealed(page.request, Card(card.number), clerk)
+    return await _refused_without_visit(page, _begin_by_card(page, card.number, name, sealed, awaited))
+
+
+def _case_in(typed: str) -> str | None:
+    """Return the case number in the field for the card, or `None`. A clerk types one there when its applicant
+    telephones."""
+    try:
+        return search.case_in(typed)
+    except InvalidInput:
+        return None
+
+
+async def _refused_without_visit(page: Page, beginning: Awaitable[Response]) -> Response:
+    """Wait for the attempt to begin a visit, and return its response. If the attempt has failed, also because a service
+    is down, delete the cookies of the previous visit."""
+    try:
+        response = await beginning
+    except (ServiceUnavailable, InternalError) as error:
+        response = await on_error(page.request, error)
+    return response if response.status_code < 400 else without_visit(response, page)
+
+
+async def _begin_by_code(page: Page, challenge: str, posted: FormData, awaited: str) -> Response:
+    try:
+        proof = await page.call(identity.prove_presence_by_code, challenge, text_in(posted, "code")[:MAX_CODE])
+    except InvalidInput:
+        return _code_page(page, challenge, 422, "code", awaited)
+    return await _open(page, proof["presence_token"], awaited)
+
+
+async def _begin_by_card(page: Page, number: str, name: str | None, sealed: str, awaited: str) -> Response:
+    """Begin the visit of a citizen whose card was read. If there is a `name`, the person has no account yet, and one is
+    opened first."""
+    try:
+        if name is None:
+            proof = await page.call(identity.prove_presence, number)
+        else:
+            proof = await page.request.app.state.upstreams.with_register(
+                lambda asked: page.call(identity.register_at_counter, number, name, asked)
+            )
+    except InvalidInput as error:
+        if name is None:
+            return _counter(page, 422, "format", awaited)
+        fault = error.faults[0]
+        of_name = fault["pointer"] == "/name"
+        told = sentence(fault, page.say)
+        return _counter(page, 422, "name" if of_name else "format", awaited, sealed if of_name else "", told)
+    except NotFound:
+        return _counter(page, 404, "unknown", awaited, "" if name else sealed)
+    except TooManyAttempts:
+        return _counter(page, 429, "limited", awaited)
+    return await _open(page, proof["presence_token"], awaited)
+
+
+def _left_unsent(page: Page, posted: FormData) -> str:
+    """Return the address of the page in this visit on which a form was typed but not sent. A script of that page posts
+    the address when the clerk reads the next card. Return an empty text if there is no such page."""
+    left = local_path(text_in(posted, UNSENT_AT))
+    is_open = page.cookies.read(page.request, VISIT) is not None
+    return left if is_open and left.startswith(f"{VISIT_PLACE.base}/") else ""
+
+
+def _ask_about_unsent(page: Page, clerk: Visitor, number: str, left: str) -> Response:
+    """Ask the clerk what to do with a form that was not sent before the next card was read.
+
+    The secret of the previous visit moves from the cookie into the page, encrypted. So only the button "back" opens
+    that visit again. The cookie lives for some more seconds, because browsers save a draft while they leave its
+    page.
+    """
+    former = page.cookies.read(page.request, VISIT) or ""
+    card = card_reader.sealed(page.request, Card(number, former), clerk)
+    response = page.render("counter/next_visitor.html", card=card, left=left)
+    page.cookies.set(response, VISIT, former, SAVING_SECONDS)
+    return response
+
+
+@router.post("/visits/former")
+async def return_to_former(page: ThisPage) -> Response:
+    """Open the visit again that was open when the next card was read, so that the clerk can submit its form."""
+    clerk = require_clerk(page)
+    posted = await page.form()
+    former = card_reader.opened(page.request, text_in(posted, CARD), clerk).former
+    left = local_path(text_in(posted, LEFT))
+    if not former or not left.startswith(f"{VISIT_PLACE.base}/"):
+        return RedirectResponse(TARGET, 303)
+    response = RedirectResponse(left, 303)
+    page.cookies.set(response, VISIT, former)
+    return response
+
+
+@router.post("/codes")
+async def send_code(page: ThisPage) -> Response:
+    require_clerk(page)
+    posted = await page.form()
+    phone, awaited = text_in(posted, "phone")[:MAX_NUMBER], text_in(posted, AWAITED)[:MAX_CHALLENGE]
+    await end_former(page)
+    return without_visit(await _send_code(page, phone, awaited), page)
+
+
+async def _send_code(page: Page, phone: str, awaited: str) -> Response:
+    try:
+        sent = await page.call(identity.send_presence_code, phone)
+    except InvalidInput:
+        return _counter(page, 422, "phone", awaited)
+    except TooManyAttempts:
+        return _counter(page, 429, "code-limited", awaited)
+    return _code_page(page, sent["challenge"], awaited=awaited)
+
+
+@router.get("/visits")
+@router.get("/visits/former")
+@router.get("/codes")
+async def return_to_counter() -> Response:
+    """Redirect to the first page of the counter. This address is only meant for posts. Browsers also open it with GET
+    if somebody reloads the page that answered a post, or reads that page in another language."""
+    return RedirectResponse(TARGET, 303)
+
+
+def _code_page(page: Page, challenge: str, status: int = 200, fault: str = "", awaited: str = "") -> Response:
+    return page.render("counter/hall_code.html", status=status, challenge=challenge, fault=fault, awaited=awaited)
+
+
+async def _open(page: Page, presence_token: str, awaited: str) -> Response:
+    try:
+        secret = await page.call(identity.open_visit, page.signed_in.secret, presence_token)
+    except SessionEnded as error:
+        raise SignInNeeded(TARGET) from error
+    target = await _page_of(page, secret, awaited) if awaited else f"{VISIT_PLACE.base}/"
+    response = RedirectResponse(target, 303)
+    page.cookies.set(response, VISIT, secret)
+    page.cookies.delete(response, MESSENGER)
+    return response
+
+
+async def _page_of(page: Page, secret: str, awaited: str) -> str:
+    """Return the address of the page on which a visit begins. If a form that was typed for this citizen in their last
+    visit was not sent, it is the page of this form. Otherwise it is the first page of a visit."""
+    citizen = await page.request.app.state.visits.visitor(secret)
+    try:
+        found = await form_recovery.get(page.request, awaited, citizen.actor)
+    except (NotFound, NotPermitted):
+        return "/hall/visit/"
+    return form_recovery.address_with(local_path(found.page), awaited)
+
+
+def _counter(
+    page: Page, status: int = 200, fault: str = "", awaited: str = "", card: str = "", told: str = ""
+) -> Response:
+    """Show the page on which a clerk begins a visit. `card` is the sealed number of a person without an account, whose
+    name the page asks for. `told` is a text about the fault, if the usual text of `fault` is not enough."""
+    told = told or (page.word("hall-fault", fault) if fault else "")
+    # do not show the card's data again: the next person at the counter also sees the screen
+    return page.render("counter/hall.html", status=status, fault=fault, awaited=awaited, card=card, told=told)
+
+
+@router.post("/visit/end")
+async def end_visit(page: ThisPage) -> Response:
+    await end_former(page)
+    return without_visit(RedirectResponse("/hall/", 303), page)
+
+
+@router.post("/logout")
+async def sign_out(page: ThisPage) -> Response:
+    """Sign the clerk out, and end the visit of the citizen for whom they act."""
+    state = page.request.app.state
+    visiting, clerk, session = (page.cookies.read(page.request, name) for name in (VISIT, CLERK, SESSION))
+    if visiting:
+        await state.visits.end(visiting)
+    if clerk:
+        await state.web_sessions.end(clerk)
+    if session:
+        await page.rpc.call(identity.sign_out, session)
+    response = RedirectResponse("/signed-out", 303)
+    leave(page.request, response)
+    return response
+
+
+def require_clerk(page: Page) -> Visitor:
+    clerk = page.signed_in
+    if not clerk.actor.has_role(ROLE):
+        raise NotPermitted("hall")
+    return clerk

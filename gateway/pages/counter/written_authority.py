@@ -1,0 +1,69 @@
+"""Somebody comes to the counter with the written authority of another person. The clerk then acts for this person, so
+that the application is theirs, and not that of the messenger. A firm's messenger may bring the authorities of many
+people, one after the other."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
+from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.pages.counter.clerk_actions import clerk_of
+from gateway.pages.counter.visit import START, without_visit
+from gateway.problems import sentence
+from gateway.rpc_methods import identity
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/authority")
+
+MAX_NUMBER, MAX_NAME = 40, 100
+_FIELDS: Final = {"/id_number": "id_number", "/name": "name"}
+
+
+@router.get("")
+async def show_form(page: ThisPage) -> Response:
+    _ = page.signed_in
+    return _show(page)
+
+
+@router.post("")
+async def act_for_absent(page: ThisPage) -> Response:
+    posted = await page.form()
+    clerk = await clerk_of(page)
+    number, name = text_in(posted, "id_number")[:MAX_NUMBER], text_in(posted, "name")[:MAX_NAME]
+    if text_in(posted, "seen") != "1":
+        return _show(page, 422, {"seen": page.say("authority.not-seen")}, name)
+    came = messenger_of(page)
+    try:
+        proof = await page.rpc.by(clerk.actor).call(identity.prove_by_authority, number, name, came)
+        secret = await page.rpc.by(clerk.actor).call(identity.open_visit, clerk.secret, proof["presence_token"])
+    except SessionEnded:
+        # the visit of whoever came is over, so their card has to be read again
+        return without_visit(RedirectResponse(VISIT_PLACE.start, 303), page)
+    except InvalidInput as error:
+        fault = error.faults[0]
+        told = page.say("authority.own") if fault["value"] == "own" else sentence(fault, page.say)
+        return _show(page, 422, {_FIELDS.get(fault["pointer"], "name"): told}, name)
+    except TooManyAttempts:
+        return _show(page, 429, {"id_number": page.word("hall-fault", "limited")}, name)
+    if page.signed_in.actor.is_absent:
+        await page.request.app.state.visits.end(page.signed_in.secret)
+    response = RedirectResponse(START, 303)
+    page.cookies.set(response, VISIT, secret)
+    page.cookies.set(response, MESSENGER, came)
+    return response
+
+
+def messenger_of(page: Page) -> str:
+    """Return the secret that identifies the visit of the person who stands at the counter. This is the current visit.
+    But while the clerk acts for an absent person, it is the earlier visit of their messenger."""
+    own = page.cookies.read(page.request, VISIT) or ""
+    return (page.cookies.read(page.request, MESSENGER) or "") if page.signed_in.actor.is_absent else own
+
+
+def _show(page: Page, status: int = 200, faults: dict[str, str] | None = None, name: str = "") -> Response:
+    return page.render("counter/written_authority.html", status, faults=faults or {}, name=name)

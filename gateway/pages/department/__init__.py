@@ -1,0 +1,1 @@
+"""A department's own pages: subscriptions, statistics, standard texts and letters."""

@@ -1,0 +1,95 @@
+"""The letters of a department, for its officers: letters to print, letters to post, and letters that came back."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+from uuid import UUID
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from chassis.util import clock
+from contracts.errors import InvalidInput, NotFound
+from gateway import letters
+from gateway.certificates import download
+from gateway.files.download_names import of_today
+from gateway.letters import texts
+from gateway.problems import sentence
+from gateway.rpc_methods import notify
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/department/letters")
+
+HERE: Final = "/department/letters"
+CAME_BACK: Final = ("moved", "unknown", "address", "refused", "unclaimed")
+DONE: Final = ("nothing", "posted", "returned", "gone")
+MAX_FIELD: Final = 100
+TEMPLATE: Final = Path(letters.__file__).with_name("letters.typ")
+
+
+@router.get("")
+async def show_letters(page: ThisPage) -> Response:
+    return await _page(page)
+
+
+async def _page(page: Page, faults: dict[str, str] | None = None, said: dict[str, str] | None = None) -> Response:
+    shown = await page.call(notify.list_letters)
+    done = page.request.query_params.get("done", "")
+    return page.render(
+        "department/letters.html",
+        422 if faults else 200,
+        letters=shown,
+        reasons=CAME_BACK,
+        faults=faults or {},
+        said=said or {"letter": "", "reason": ""},
+        done=done if done in DONE and not faults else "",
+    )
+
+
+@router.post("/batches")
+async def begin_batch(page: ThisPage) -> Response:
+    batch = await page.call(notify.begin_letter_batch)
+    return RedirectResponse(f"{HERE}#batches" if batch else f"{HERE}?done=nothing", 303)
+
+
+@router.get("/batches/{batch:uuid}/letters.pdf", dependencies=[MayBeSaved])
+async def print_batch(page: ThisPage, batch: UUID) -> Response:
+    if page.request.headers.get("sec-fetch-site") == "cross-site":
+        # printing adds an entry to each recipient's access log, so another site's page must not be able to start it
+        return RedirectResponse(HERE, 303)
+    try:
+        printed = await page.call(notify.print_letter_batch, str(batch))
+    except NotFound:
+        return RedirectResponse(f"{HERE}?done=gone", 303)
+    today = clock.now().astimezone(page.request.app.state.zone).date()
+    document = await download.make(texts.said(printed["items"], page.say, today), TEMPLATE)
+    headers = {"Content-Disposition": of_today("letters", page.request.app.state.zone, "pdf")}
+    return Response(document, media_type="application/pdf", headers=download.HEADERS | headers)
+
+
+@router.post("/batches/{batch:uuid}/posted")
+async def post_batch(page: ThisPage, batch: UUID) -> Response:
+    await page.call(notify.post_letter_batch, str(batch))
+    return RedirectResponse(f"{HERE}?done=posted", 303)
+
+
+@router.post("/returned")
+async def note_return(page: ThisPage) -> Response:
+    posted = await page.form()
+    said = {name: text_in(posted, name)[:MAX_FIELD] for name in ("letter", "reason")}
+    try:
+        await page.call(notify.note_returned_letter, said["letter"], said["reason"])
+    except InvalidInput as invalid:
+        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in invalid.faults}
+        return await _page(page, faults, said)
+    return RedirectResponse(f"{HERE}?done=returned", 303)
+
+
+@router.get("/returned")
+@router.get("/batches")
+async def return_to_letters() -> Response:
+    """Redirect to the page of the letters. This address is only meant for posts. Browsers also open it with GET if
+    somebody reloads the page that answered a post."""
+    return RedirectResponse(HERE, 303)

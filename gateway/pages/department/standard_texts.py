@@ -1,0 +1,214 @@
+"""The standard texts of a department. Its officers read them here, and its supervisors and editors write them."""
+
+from __future__ import annotations
+
+import re
+import uuid
+from itertools import groupby
+from operator import itemgetter
+from typing import Annotated, Any, Final
+from uuid import UUID
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
+from gateway.catalogue_cache import ItemSearch
+from gateway.i18n import LANGUAGES
+from gateway.problems import problem_of, sentence
+from gateway.rpc_methods import cases
+from gateway.usecases.bulletin_feed import language_of
+from gateway.web.confirm_page import Question, ask_first
+from gateway.web.edit_conflicts import READ, Both, compare, marks_of, revision_in, show_unsaved
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/department/texts")
+
+HERE: Final = "/department/texts"
+USES: Final = ("correction", "approval", "refusal", "answer")
+PARTS: Final = ("title", "text")
+FIELDS: Final = (*(f"{part}-{language}" for language in LANGUAGES for part in PARTS), "item", "used_for")
+MOST_ITEMS: Final = 100
+MOST_WITHOUT_SEARCH: Final = 10
+"""The page has a search field if the department has more texts than this."""
+_EDITED: Final = re.compile(rf"{HERE}/([0-9a-f-]{{36}})")
+
+
+@router.get("")
+async def list_texts(
+    page: ThisPage,
+    q: Annotated[str, Query(max_length=100)] = "",
+    done: Annotated[str, Query(max_length=10)] = "",
+) -> Response:
+    found = await page.call_as_oneself(cases.list_standard_texts, q or None)
+    shown = [each | each["texts"][language_of(each["texts"], page.say)] for each in found["items"]]
+    return page.render(
+        "department/standard_texts.html",
+        groups=[(item, list(texts)) for item, texts in groupby(shown, itemgetter("item"))],
+        may_write=found["may_write"],
+        q=q,
+        has_search=bool(q) or len(shown) > MOST_WITHOUT_SEARCH,
+        done=done if done in ("saved", "removed") else "",
+    )
+
+
+@router.get("/new")
+async def show_new(page: ThisPage) -> Response:
+    # a form that is shown again with what was typed keeps its id. So sending it twice creates one text
+    begun = _EDITED.fullmatch(page.unsent.sent_to) if page.unsent else None
+    empty = dict.fromkeys(FIELDS, "")
+    return await _form(page, begun[1] if begun else str(uuid.uuid4()), 0, Both(empty), marks_of(empty))
+
+
+@router.get("/{text:uuid}")
+async def show_text(page: ThisPage, text: UUID) -> Response:
+    _require_writer(page)
+    try:
+        now = await page.call_as_oneself(cases.get_standard_text, str(text))
+    except NotFound:
+        if page.unsent is None:
+            raise
+        # the first attempt to save had a fault, so the text does not exist yet
+        return await _form(page, str(text), 0, Both(dict.fromkeys(FIELDS, "")), "")
+    typed = _typed_of(now)
+    return await _form(page, str(text), now["revision"], Both(typed), marks_of(typed))
+
+
+@router.post("/{text:uuid}")
+async def save(page: ThisPage, text: UUID) -> Response:
+    posted = await page.form()
+    typed, revision = {name: text_in(posted, name) for name in FIELDS}, revision_in(posted) or 0
+    try:
+        await _save(page, text, revision, typed)
+    except InvalidInput as invalid:
+        faults = _faults_at(invalid.faults, page)
+        return await _form(page, str(text), revision, Both(typed), text_in(posted, READ), faults)
+    except TextChanged:
+        return await _bring_together(page, text, typed, posted)
+    except NotFound as error:
+        texts = [(_label_of(name, page), typed[name]) for name in FIELDS[:-2]]
+        return show_unsaved(page, problem_of(error).status, page.say("standard-texts.gone"), texts, HERE)
+    return RedirectResponse(f"{HERE}?done=saved", 303)
+
+
+async def _bring_together(page: Page, text: UUID, typed: dict[str, str], posted: FormData) -> Response:
+    """Save a text that others have changed since its form was opened. If they have changed the same fields, do not save
+    it, but show what was typed beside what they have saved."""
+    now = await page.call_as_oneself(cases.get_standard_text, str(text))
+    there = _typed_of(now)
+    both = compare(typed, there, posted)
+    if both.changed:
+        return await _form(page, str(text), now["revision"], both, marks_of(there))
+    await _save(page, text, now["revision"], typed)
+    return RedirectResponse(f"{HERE}?done=saved", 303)
+
+
+async def _save(page: Page, text: UUID, revision: int, typed: dict[str, str]) -> None:
+    texts = {tag: {part: typed[f"{part}-{tag}"] for part in PARTS} for tag in LANGUAGES}
+    fields = {"texts": texts, "item": typed["item"] or None, "used_for": typed["used_for"] or None}
+    if revision:
+        await page.call_as_oneself(cases.change_standard_text, str(text), [revision], fields)
+    else:
+        await page.call_as_oneself(cases.add_standard_text, str(text), fields)
+
+
+@router.get("/{text:uuid}/remove")
+async def ask_before_removing(page: ThisPage, text: UUID) -> Response:
+    _require_writer(page)
+    return _ask(page, await page.call_as_oneself(cases.get_standard_text, str(text)))
+
+
+@router.post("/{text:uuid}/remove")
+async def remove(page: ThisPage, text: UUID) -> Response:
+    revision = revision_in(await page.form()) or 0
+    try:
+        await page.call_as_oneself(cases.remove_standard_text, str(text), [revision])
+    except TextChanged:
+        # show the changed text, and ask again
+        return _ask(page, await page.call_as_oneself(cases.get_standard_text, str(text)))
+    except NotFound:
+        # the text is already gone, probably because the button was pressed twice
+        pass
+    return RedirectResponse(f"{HERE}?done=removed", 303)
+
+
+def _ask(page: Page, text: dict[str, Any]) -> Response:
+    said = text["texts"][language_of(text["texts"], page.say)]
+    return ask_first(
+        page,
+        Question(
+            title=page.say("sure.remove-place", name=said["title"]),
+            told=page.say("standard-texts.reads"),
+            reason=said["text"],
+            ends=[page.say("standard-texts.remove-ends")],
+            button=page.say("sure.remove-place-button"),
+            keep=page.say("sure.go-back"),
+            page=HERE,
+            address=f"{HERE}/{text['id']}/remove",
+            fields=[("revision", str(text["revision"]))],
+        ),
+    )
+
+
+def _require_writer(page: Page) -> None:
+    """Raise an error if the visitor may not write standard texts. This is called before the form is shown, so that
+    nobody fills it in for nothing."""
+    if not {"supervisor", "editor"}.intersection(page.signed_in.actor.roles):
+        raise NotPermitted("standard_texts")
+
+
+async def _form(
+    page: Page, text: str, revision: int, both: Both, marks: str, faults: dict[str, str] | None = None
+) -> Response:
+    """Answer with the form of a standard text. `marks` are checksums of its fields as they are saved in this
+    `revision`."""
+    _require_writer(page)
+    department = page.signed_in.actor.department
+    items = await page.items.search(ItemSearch(department=department, limit=MOST_ITEMS))
+    names = {each["code"]: page.say.pick(each["name"]) for each in items["items"]}
+    if (chosen := both.typed["item"]) and chosen not in names:
+        names[chosen] = chosen
+    # most departments need only one language, so empty languages are collapsed
+    written = [tag for tag in LANGUAGES if any(both.typed[f"{part}-{tag}"] for part in PARTS)] or [page.say.language]
+    if "item" in both.theirs:
+        both.theirs["item"] = names.get(both.theirs["item"], both.theirs["item"])
+    if both.theirs.get("used_for"):
+        both.theirs["used_for"] = page.say.word("text-use", both.theirs["used_for"])
+    return page.render(
+        "department/standard_text.html",
+        412 if both.changed else 422 if faults else 200,
+        text=text,
+        revision=revision,
+        typed=both.typed,
+        marks=marks,
+        faults=faults or {},
+        changed=both if both.changed else None,
+        labels={name: _label_of(name, page) for name in both.changed},
+        items=names,
+        uses=USES,
+        written=written,
+    )
+
+
+def _typed_of(text: dict[str, Any]) -> dict[str, str]:
+    """Return a saved standard text as values for the fields of the form."""
+    said = {f"{part}-{tag}": parts[part] for tag, parts in text["texts"].items() for part in PARTS}
+    return dict.fromkeys(FIELDS, "") | said | {"item": text["item"] or "", "used_for": text["used_for"] or ""}
+
+
+def _faults_at(faults: list[Fault], page: Page) -> dict[str, str]:
+    """Return what is wrong with the text, in words, by the ids of the form's fields."""
+    at: dict[str, str] = {}
+    for fault in faults:
+        _, name, *rest = fault["pointer"].split("/")
+        field = f"{rest[1]}-{rest[0]}" if len(rest) > 1 else f"title-{page.say.language}" if name == "texts" else name
+        at.setdefault(field, sentence(fault, page.say))
+    return at
+
+
+def _label_of(name: str, page: Page) -> str:
+    """Return the label that a field has in the form."""
+    part, _, tag = name.partition("-")
+    label = page.say(f"standard-texts.field-{part}")
+    return f"{label} ({LANGUAGES[tag]})" if tag else label

@@ -1,0 +1,1 @@
+"""Attachments, evidence and declarations."""

@@ -1,0 +1,329 @@
+"""Documents on the pages of drafts and cases: uploaded with a plain form, and downloaded."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Collection, Mapping
+from datetime import datetime
+from types import MappingProxyType
+from typing import Any, Final
+from urllib.parse import urlencode
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
+from contracts.files import FAULTS, PICTURES, accepted, takes_pictures
+from gateway.files.images import thumbnails
+from gateway.files.multipart import FileForm
+from gateway.files.service import Files
+from gateway.i18n import Catalogue
+from gateway.pages.documents.certificate_photo import printed_in
+from gateway.problems import sentence
+from gateway.rpc_methods import cases
+from gateway.web import form_recovery
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import ActingOver, Page, ThisPage
+
+router = APIRouter()
+
+OPEN = ("submitted", "accepted", "provisionally_accepted", "correction_requested", "suspended")
+"""The statuses of a case in which the page offers to hand in documents. `cases` decides whether it is really
+possible."""
+
+HANDED_IN = ("received", "clean")
+"""The statuses of a file that counts as handed in. An incomplete or refused file does not count."""
+
+FILE_OF: Final = "_file."
+"""The beginning of the name of each file field. The code of its document follows. No field of an item's form can begin
+with it."""
+
+PORTRAIT: Final = "photograph"
+"""The kind of proof for documents that are a photo of a person. A photo of a paper must show all its edges, and a photo
+of a person has none, so the page explains it differently."""
+
+GONE: Final = "gone"
+"""The code of the fault if a file was uploaded for a draft that no longer exists."""
+
+
+def described(
+    item: dict[str, Any],
+    found: dict[str, Any],
+    page: Page,
+    also: Collection[str] = (),
+    faults: Mapping[str, str] = MappingProxyType({}),
+    earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
+) -> list[dict[str, Any]]:
+    """Return the documents of a draft or case as the page shows them: those that the applicant has to bring, and those
+    that have files.
+
+    `also` are others that the applicant may bring. `faults` says what is wrong with a document, by its code
+    (`faults_at`). `earlier` are files that they can hand in again (`cases.list_earlier_files`).
+    """
+    asked = {each["code"]: each for each in found["asked"]}
+    stands = {each["document"] for each in found["declared"] if not each["is_demanded"]}
+    printed = printed_in(item)
+    shown = []
+    for document in item.get("documents", ()):
+        files = asked.get(document.get("code"), {}).get("files", [])
+        is_fetched = document.get("code") in found.get("fetched", ())
+        if (document["source"] != "applicant" or is_fetched) and not files and document.get("code") not in also:
+            continue
+        code = document["code"]
+        shown.append(
+            {
+                "code": code,
+                # only in a joint case: the parts that need the document
+                "parts": [page.say.pick(part["item_name"]) for part in document.get("items", [])],
+                "is_past": document.get("is_past", False),
+                "name": page.say.pick(document["name"]),
+                "hint": page.say.pick(document.get("hint")),
+                "is_required": document["required"],
+                "is_missing": code in found["missing"],
+                "may_follow": code in found["may_follow"],
+                "may_declare": code in found["declarable"],
+                "is_declared": code in stands,
+                "is_seen": code in found["seen"],
+                "is_handed_in": any(each["status"] in HANDED_IN for each in files),
+                "files": [_file(each, page) for each in files],
+                "takes": _taken(asked[code], page.say),
+                "is_picture": takes_pictures(asked[code]["types"]),
+                "is_printed": code == printed,
+                "is_portrait": PORTRAIT in document.get("proofs", ()),
+                "earlier": earlier.get(code, []),
+                "accept": accepted(asked[code]["types"]),
+                "most": asked[code]["most"],
+                "fault": _fault(code, page) or faults.get(code, ""),
+            }
+        )
+    return shown
+
+
+def _taken(asked: dict[str, Any], say: Catalogue) -> str:
+    """Return a text that says which files may be uploaded for a document, and how large they may be. It names no limit
+    for pictures, since large ones are made smaller."""
+    others = ", ".join(kind.upper() for kind in asked["types"] if kind not in PICTURES)
+    kinds = [say("document.any-picture")] if takes_pictures(asked["types"]) else []
+    if others:
+        kinds.append(say("document.up-to", types=others, size=asked["most_bytes"] // 2**20))
+    return say("list.comma").join(kinds)
+
+
+def faults_at(faults: list[Fault], item: dict[str, Any], page: Page) -> tuple[dict[str, str], list[Fault]]:
+    """Separate the faults that belong to documents from all others. Return a sentence for each document with a fault,
+    by its code, and the list of the other faults."""
+    of_documents = {f"/documents/{each.get('code')}": each.get("code") for each in item.get("documents", ())}
+    at = {of_documents[each["pointer"]]: each for each in faults if each["pointer"] in of_documents}
+    others = [each for each in faults if each["pointer"] not in of_documents]
+    return {str(code): sentence(each, page.say) for code, each in at.items()}, others
+
+
+def brought_later(found: dict[str, Any], names: dict[str, str]) -> list[str]:
+    """Return the names of the missing documents if all of them can be handed in later, so that the application can be
+    submitted now. Otherwise return an empty list."""
+    later = found["until_acceptance"]
+    return [names.get(code, code) for code in later] if set(later) == set(found["missing"]) else []
+
+
+def _file(file: dict[str, Any], page: Page) -> dict[str, Any]:
+    fault = page.say(f"rule.file.{file['fault']}") if file["fault"] in FAULTS else ""
+    percent = 100 * file["received"] // file["length"] if file["length"] else 0
+    name = file["name"] or page.say("document.name-lost")
+    is_shown = file["status"] == "clean" and file["media_type"] in thumbnails.SHOWN
+    shown = {"name": name, "size": size(file["length"]), "said": fault, "percent": percent, "is_shown": is_shown}
+    return file | shown
+
+
+def size(length: int) -> str:
+    return f"{length / 2**20:.1f} MB" if length >= 100_000 else f"{max(1, round(length / 1024))} KB"
+
+
+def _fault(code: str, page: Page) -> str:
+    """Return the text that the page shows if the file that was just uploaded for this document was refused. Otherwise
+    return an empty text.
+
+    After an upload, the address of the page contains the code of the fault, so that the page can be reloaded. Codes
+    that we do not know are ignored.
+    """
+    told = next((each for each in _told_of_files(page) if each.get("document") == code), {})
+    fault, value = told.get("fault", ""), told.get("of", "")
+    if fault == "nothing":
+        return page.say("document.nothing-chosen")
+    if fault in ("count", "total", "size"):
+        return page.say(f"rule.file.{fault}", value=value if value.isdecimal() and len(value) < 6 else "")
+    return page.say(f"rule.file.{fault}") if fault in FAULTS else ""
+
+
+@router.post("/joint/{number:code}/documents/{document:code}")
+async def add_to_joint_case(page: ThisPage, number: str, document: str) -> Response:
+    """Upload a file for a document of a joint case. All parts that ask for this document get it, so it is uploaded only
+    once."""
+    await take_files(page, {"joint": number}, document)
+    return RedirectResponse(after_files(page, f"{page.place.base}/joint/{number}", document), 303)
+
+
+async def take_files(page: Page, target: dict[str, str], document: str) -> FormData:
+    """Save the files that were chosen for one `document`, for the button beside it. This is like `take_chosen`, but
+    here it is a fault if no file was chosen."""
+    posted = await take_chosen(page, lambda _: target, document)
+    page.told_of_files = page.told_of_files or [{"document": document, "fault": "nothing"}]
+    return posted
+
+
+async def take_chosen(page: Page, target_of: Callable[[FormData], dict[str, str]], document: str = "") -> FormData:
+    """Save the files that were chosen on a page, and return the other fields of its form. Call this before anything
+    else reads the form. Then `page.told_of_files` says for each file whether it was accepted.
+
+    `target_of` is a function that returns the draft or case to which the files belong. It gets the fields of the form
+    that come before the files.
+    """
+    _ = page.signed_in
+    if not page.request.headers.get("content-type", "").startswith("multipart/"):
+        return await page.form()
+    form = FileForm(page.request)
+    told = []
+    while await form.next_file():
+        _take_for_its_opener(page, form)
+        if form.file_name:
+            told.append(await _take(page, form, target_of(form.fields), form.name.partition(FILE_OF)[2] or document))
+    _take_for_its_opener(page, form)
+    await form_recovery.discard(page.request, form.fields, page.signed_in.actor)
+    page.told_of_files = told
+    return form.fields
+
+
+def _take_for_its_opener(page: Page, form: FileForm) -> None:
+    """Raise an error unless this visitor has opened the form, as for every form. The visitor must also act for the same
+    person as then."""
+    page.take_for_its_opener(form.fields)
+    _ = page.signed_in
+    if form.fields.get("acting", "") != (page.acting.mandate if page.acting else ""):
+        raise ActingOver("changed")
+
+
+async def _take(page: Page, form: FileForm, target: dict[str, str], document: str) -> dict[str, str]:
+    files: Files = page.request.app.state.files
+    try:
+        await files.take_form(page.request, form, page.actor, target, document, is_from_page=True)
+    except InvalidInput as error:
+        return {"document": document, **fault_of(error)}
+    except ActionNotAllowed:
+        # the case was decided in the meantime, so the page shows its present state
+        return {}
+    except NotFound:
+        # the draft was filed or deleted elsewhere. The code that then saves or files it tells the person
+        return {"document": document, "fault": GONE}
+    return {"attached": "1"}
+
+
+async def earlier_files(page: Page, target: dict[str, str], found: dict[str, Any]) -> dict[str, list[dict[str, Any]]]:
+    """Return files from the person's earlier cases that they can hand in again, by the codes of the documents. Return
+    nothing if no document is missing. `found` is the same as for `described`."""
+    if not page.place.is_own_device or all(each["files"] for each in found["asked"]):
+        return {}
+    earlier: dict[str, list[dict[str, Any]]] = await page.call(cases.list_earlier_files, target)
+    zone = page.request.app.state.zone
+    for file in (file for files in earlier.values() for file in files):
+        file["day"] = datetime.fromisoformat(file["created_at"]).astimezone(zone).date().isoformat()
+    return earlier
+
+
+async def hand_in_earlier(page: Page, target: dict[str, str], document: str) -> None:
+    """Copy files of an earlier case to this document: those that the person handed in for the same document the last
+    time."""
+    files: Files = page.request.app.state.files
+    found, there = await asyncio.gather(
+        page.call(cases.list_earlier_files, target), page.call(cases.list_documents, target)
+    )
+    coming = [file for each in there["asked"] if each["code"] == document for file in each["files"]]
+    for file in found.get(document, ()):
+        if any(_is_copy(each, file) for each in coming):
+            # the button was pressed twice, which is likely, since checking a file takes a while
+            page.told_of_files = [*page.told_of_files, {"attached": "1"}]
+            continue
+        try:
+            await files.hand_in_again(file, target, page.actor)
+        except InvalidInput as error:
+            page.told_of_files = [*page.told_of_files, {"document": document, **fault_of(error)}]
+        else:
+            page.told_of_files = [*page.told_of_files, {"attached": "1"}]
+
+
+def _is_copy(there: dict[str, Any], file: dict[str, Any]) -> bool:
+    """Return whether copying an earlier file is needless. This is so if the document's file `there` is handed in, or is
+    a copy that is still being made. The button for copying is only shown while the document has no file, so it must
+    have been pressed twice."""
+    is_same = (there["name"], there["length"]) == (file["name"], file["length"])
+    return there["status"] in HANDED_IN or (is_same and there["status"] == "uploading")
+
+
+def are_refused(page: Page) -> bool:
+    """Return whether any file in this form was refused. Then the page says so, and nothing else in the form has an
+    effect."""
+    return any("fault" in each for each in page.told_of_files)
+
+
+def is_gone(page: Page) -> bool:
+    """Return whether files were uploaded for a draft that no longer exists. Usually the button for filing it was
+    pressed twice."""
+    return any(each.get("fault") == GONE for each in page.told_of_files)
+
+
+def after_files(page: Page, address: str, document: str) -> str:
+    """Return the address to which the browser is redirected after an upload. Its query says for each file whether it
+    was accepted, or what was wrong."""
+    return f"{address}?{urlencode([pair for each in page.told_of_files for pair in each.items()])}#document-{document}"
+
+
+def is_attached(page: Page) -> bool:
+    return any("attached" in each for each in _told_of_files(page))
+
+
+def _told_of_files(page: Page) -> list[dict[str, str]]:
+    """Return for each uploaded file whether it was accepted, or what was wrong. The files came with this request, or
+    with the post that has redirected to this address."""
+    told = [*page.told_of_files]
+    if not told:
+        for name, value in page.request.query_params.multi_items():
+            if name in ("attached", "document"):
+                told.append({})
+            if told:
+                told[-1][name] = value
+    return told
+
+
+def fault_of(error: InvalidInput) -> dict[str, str]:
+    """Return why a file was refused, as `told_of_files` has it."""
+    fault = error.faults[0]
+    if fault["rule"] == "file":
+        return {"fault": str(fault["value"])}
+    return {"fault": fault["rule"].removeprefix("file."), "of": str(fault["value"])}
+
+
+@router.get("/joint/{number:code}/documents/{document:code}")
+async def return_to_joint_case(page: ThisPage, number: str, document: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/joint/{number}#document-{document}", 303)
+
+
+@router.get("/cases/{number:code}/documents/{document:code}")
+async def return_to_case(page: ThisPage, number: str, document: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/cases/{number}#document-{document}", 303)
+
+
+@router.get("/cases/{number:code}/correct/documents/{document:code}")
+@router.get("/cases/{number:code}/correct/earlier/{document:code}")
+async def return_to_correction(page: ThisPage, number: str, document: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/cases/{number}/correct#document-{document}", 303)
+
+
+@router.get("/documents/{file:code}", dependencies=[MayBeSaved])
+async def read_document(page: ThisPage, file: str) -> Response:
+    files: Files = page.request.app.state.files
+    return await files.give_out(await page.call(cases.get_attachment, file))
+
+
+def document_names(item: dict[str, Any], say: Catalogue) -> dict[str, str]:
+    return {
+        document["code"]: say.pick(document["name"]) for document in item.get("documents", ()) if "code" in document
+    }

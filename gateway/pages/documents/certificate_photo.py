@@ -1,0 +1,43 @@
+"""The photo that a certificate shows. Our pages approve a case only when it is there. If the counter has not taken it,
+staff ask the applicant to bring it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from gateway.i18n import Catalogue
+
+ASK: Final = "ask_for_photo"
+"""The value of the button that asks the applicant for the photo."""
+WITH_PHOTO: Final = "_with_photo"
+"""The name of a hidden field in pages that were opened before an upgrade. If a form has it, a case is approved only if
+the photo is there. Today's pages say the same by `granting.SENT`."""
+REQUESTED: Final = "case.photo-requested"
+
+
+@dataclass(frozen=True, slots=True)
+class Wanted:
+    """A photo that is missing. `asked_at` is the time when staff have last asked the applicant for it."""
+
+    code: str
+    name: str
+    asked_at: str
+
+
+def printed_in(item: dict[str, Any]) -> str:
+    """Return the code of the document whose picture the item's certificates show. Return an empty text if they show
+    none."""
+    result = item.get("result", {})
+    return str(result.get("photo", "")) if result.get("electronic") else ""
+
+
+def wanted_in(file: dict[str, Any], say: Catalogue) -> Wanted | None:
+    """Return the photo that an open case lacks, or `None`."""
+    code = printed_in(file["item"])
+    files = [each for asked in file["documents"]["asked"] if asked["code"] == code for each in asked["files"]]
+    if not code or file["case"]["decision"] or any(each["status"] == "clean" for each in files):
+        return None
+    names = {each.get("code"): say.pick(each["name"]) for each in file["item"]["documents"]}
+    asked_at = [entry["at"] for entry in file["history"] if entry["event"] == REQUESTED]
+    return Wanted(code, names[code], asked_at[-1] if asked_at else "")

@@ -1,0 +1,95 @@
+"""Shows documents as pictures: a photo as it is, and a PDF page by page. Whoever may download a file may see it
+here."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from contracts.errors import NotFound
+from contracts.files import MEDIA_TYPES, PDF, PICTURES
+from gateway.files import download
+from gateway.files.errors import FileRefused
+from gateway.files.images import pdf_page_images, thumbnails
+from gateway.files.images.certificate_photo import tell_of_damage
+from gateway.files.images.preview_cache import MadePictures
+from gateway.files.service import refusal
+from gateway.files.store import FileStore
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/documents")
+
+WIDTH: Final = 1_400
+"""The width of a PDF's page in pixels. The page stays sharp when it is enlarged."""
+MOST_PAGES: Final = 100
+"""The most pages of a file that are shown at once, or parts of long pages. To see more, people download the file."""
+
+_PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
+# several people may use one computer, so its browser must not keep documents. The gateway remembers what it has drawn
+_NOT_KEPT: Final = {"Cache-Control": "no-store"}
+
+
+@router.get("/{file:code}/pages")
+async def show_pages(page: ThisPage, file: str) -> Response:
+    """Show all pages of a file as pictures, for people without scripts. The script on the page of a case takes the
+    pictures from here, too."""
+    found = await _shown(page, file)
+    pages = [1]
+    if found["media_type"] == MEDIA_TYPES[PDF]:
+        try:
+            pages = await pdf_page_images.pictured(_store_of(page), found)
+        except FileRefused as error:
+            raise refusal(error) from error
+    return page.render(
+        "documents/preview_pages.html", file=found, pages=pages[:MOST_PAGES], has_more=len(pages) > MOST_PAGES
+    )
+
+
+@router.get("/{file:code}/pages/{sheet:id}")
+async def show_one_page(page: ThisPage, file: str, sheet: int) -> Response:
+    found = await _shown(page, file)
+    if found["media_type"] in _PICTURES:
+        if sheet != 1:
+            raise NotFound("page", str(sheet))
+        return await download.show(_store_of(page), found, page.request, _NOT_KEPT)
+    return await _drawn(page, found, sheet, WIDTH)
+
+
+@router.get("/{file:code}/small")
+async def show_thumbnail(page: ThisPage, file: str) -> Response:
+    return await _drawn(page, await _shown(page, file))
+
+
+async def _drawn(page: Page, found: dict[str, Any], sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
+    """Answer with a picture that is drawn from a file: the page `sheet` of a PDF, or a small picture if `sheet` is
+    0."""
+    store = _store_of(page)
+    made: MadePictures = page.request.app.state.made_pictures
+
+    async def draw() -> bytes | None:
+        if sheet:
+            return await pdf_page_images.page_image(store, found, sheet, width)
+        return await thumbnails.thumbnail(store, found)
+
+    try:
+        picture = await made.get((found["sha256"], sheet, width), draw)
+    except FileRefused as error:
+        if found["media_type"] in _PICTURES:
+            await tell_of_damage(page.rpc, found["id"], error)
+        raise refusal(error) from error
+    return Response(picture, headers=download.headers_of_picture(pdf_page_images.MEDIA_TYPE) | _NOT_KEPT)
+
+
+async def _shown(page: Page, file: str) -> dict[str, Any]:
+    found: dict[str, Any] = await page.call(cases.get_attachment, file)
+    if found["media_type"] not in (*_PICTURES, MEDIA_TYPES[PDF]):
+        raise NotFound("page", file)
+    return found
+
+
+def _store_of(page: Page) -> FileStore:
+    store: FileStore = page.request.app.state.files.store
+    return store

@@ -1,0 +1,70 @@
+"""Resumable uploads by the pages' scripts. They use the protocol of `gateway.api.documents.resumable_uploads`, with the
+visitor's session."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from fastapi import APIRouter
+from starlette.responses import JSONResponse, Response
+
+from contracts.actors import Actor
+from contracts.errors import NotPermitted, SessionEnded
+from contracts.files import FAULTS
+from gateway.api.documents import resumable_uploads
+from gateway.api.documents.resumable_uploads import Tus
+from gateway.files.service import Files
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/uploads")
+
+
+@router.post("")
+async def create_upload(page: ThisPage, _: Tus) -> Response:
+    actor = _actor_of(page)
+    said = resumable_uploads.metadata(page.request.headers.get("upload-metadata", ""))
+    # as for every form, a file for one person must not be handed in for another
+    if said.get("acting", "") != (page.acting.mandate if page.acting else ""):
+        raise NotPermitted("attach")
+    made = await resumable_uploads.create_upload(page.rpc, actor, page.request, None)
+    made.headers["Location"] = f"{page.place.base}/uploads/{made.headers['Location'].rpartition('/')[2]}"
+    return made
+
+
+@router.head("/{upload:code}")
+async def get_offset(page: ThisPage, upload: str, _: Tus) -> Response:
+    return await resumable_uploads.get_offset(page.rpc, _actor_of(page), upload, None)
+
+
+@router.patch("/{upload:code}")
+async def add_bytes(page: ThisPage, upload: str, _: Tus) -> Response:
+    taken = (page.rpc, _actor_of(page), _files_of(page), page.request, upload)
+    return await resumable_uploads.take_bytes(*taken, is_from_page=True)
+
+
+@router.delete("/{upload:code}")
+async def end_upload(page: ThisPage, upload: str, _: Tus) -> Response:
+    return await resumable_uploads.end_upload(page.rpc, _actor_of(page), upload, None)
+
+
+@router.get("/{upload:code}")
+async def get_outcome(page: ThisPage, upload: str) -> Response:
+    """Return what became of an uploaded file. Its status is `received` while it is checked, and then `clean`, or
+    `refused` with the reason."""
+    file = await page.rpc.by(_actor_of(page)).call(cases.get_upload, upload)
+    found: dict[str, Any] = {"status": file["status"], "fault": file["fault"] if file["fault"] in FAULTS else None}
+    return JSONResponse(found)
+
+
+def _actor_of(page: Page) -> Actor:
+    """Return who uploads a file. If nobody is signed in, raise an error instead of redirecting to the sign-in: a script
+    could not follow the redirect, but it can tell the visitor."""
+    if page.visitor is None:
+        raise SessionEnded
+    return page.actor
+
+
+def _files_of(page: Page) -> Files:
+    files: Files = page.request.app.state.files
+    return files

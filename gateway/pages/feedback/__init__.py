@@ -1,0 +1,1 @@
+"""Messages to departments, rectifications and public statistics."""

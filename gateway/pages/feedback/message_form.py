@@ -1,0 +1,125 @@
+"""The form for writing to a department."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Iterable, Mapping, Sequence
+from types import MappingProxyType
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
+from gateway.catalogue_cache import ItemSearch
+from gateway.pages.ratings.pictures import ACCEPTED, read_form
+from gateway.problems import sentence
+from gateway.usecases.message_routing import write_message
+from gateway.web.case_number_input import InAddress
+from gateway.web.csrf import WITH_POSITION
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.search_params import Searched
+
+router = APIRouter(prefix="/messages/new")
+
+KINDS: Final = ("question", "help", "complaint", "report", "suggestion", "praise")
+FIELDS: Final = ("kind", "text", "department", "case", "address", "latitude", "longitude", "public", "key")
+EMPTY: Final[Mapping[str, str]] = MappingProxyType(dict.fromkeys(FIELDS, ""))
+FIELD_OF: Final = {"/place/point": "address", "/place/address": "address"}
+"""The form's field for some faults, by the pointer of the fault. For any other fault, the field has the same name as
+the pointer."""
+
+
+@router.get("")
+async def show_form(page: ThisPage, case: InAddress = "", kind: str = "", text: Searched = "") -> Response:
+    """Show the form. `text` is what somebody has searched for in vain: it is the beginning of their question."""
+    _ = page.signed_in
+    if page.acting:
+        # a message is the writer's own opinion or question, so nobody writes it for somebody else
+        raise NotPermitted("write_message")
+    # the form contains the message's key, so that sending the form twice writes one message
+    return await _show(
+        page,
+        {**EMPTY, "kind": kind if kind in KINDS else KINDS[0], "text": text, "case": case, "key": str(uuid.uuid4())},
+    )
+
+
+@router.post("")
+async def write(page: ThisPage) -> Response:
+    posted, pictures, picture_fault = await read_form(page, page.actor)
+    typed = {name: text_in(posted, name) for name in FIELDS}
+    number = typed["case"] or None
+    if picture_fault:
+        return await _show(page, typed, 422, {"pictures": picture_fault}, pictures)
+    message = _message(posted) | {"pictures": pictures}
+    try:
+        written = await write_message(page.rpc, page.items, page.actor, message, number, typed["key"] or None)
+    except InvalidInput as error:
+        faults = {FIELD_OF.get(fault["pointer"], fault["pointer"][1:]): fault for fault in error.faults}
+        said = {name: sentence(fault, page.say) for name, fault in faults.items()}
+        return await _show(page, typed, 422, said, pictures)
+    except NotFound:
+        return await _show(page, typed, 422, {"case": page.say("message.no-such-case")}, pictures)
+    except TooManyAttempts as error:
+        minutes = max(1, round(int(error.args[0]) / 60))
+        return await _show(page, typed, 429, {"text": page.say("message.too-many", minutes=minutes)}, pictures)
+    return RedirectResponse(f"/messages/{written['id']}?written=1", 303)
+
+
+async def _show(
+    page: Page,
+    typed: Mapping[str, str],
+    status: int = 200,
+    faults: Mapping[str, str] = MappingProxyType({}),
+    pictures: Sequence[str] = (),
+) -> Response:
+    more = ("address", "latitude", "public")
+    return page.render(
+        "feedback/message_form.html",
+        status,
+        headers=WITH_POSITION,
+        shows_more=any(typed[name] or name in faults for name in more),
+        typed=typed,
+        faults=faults,
+        kinds=KINDS,
+        pictures=pictures,
+        accepted=ACCEPTED,
+        departments=await departments_of(page),
+    )
+
+
+async def departments_of(page: Page) -> list[tuple[str, str]]:
+    """Return the code and name of each department that offers an item."""
+    found = await page.items.search(ItemSearch(limit=1, facets=True))
+    return named(page, found.get("facets", {}).get("department", ()))
+
+
+def named(page: Page, offered: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
+    """Return the code of each department with its name in the reader's language. `offered` has the departments as
+    `cases` returns them."""
+    return [
+        (each["code"], page.say.pick(each["name"]) or page.say.word("department", each["code"])) for each in offered
+    ]
+
+
+def _message(posted: FormData) -> dict[str, Any]:
+    latitude, longitude = text_in(posted, "latitude"), text_in(posted, "longitude")
+    has_point = bool(latitude or longitude)
+    point = {"latitude": _number(latitude), "longitude": _number(longitude)} if has_point else None
+    return {
+        "kind": text_in(posted, "kind"),
+        "text": text_in(posted, "text"),
+        "department": text_in(posted, "department") or None,
+        "place": {"point": point, "address": text_in(posted, "address") or None},
+        "public": text_in(posted, "public") == "1",
+    }
+
+
+def _number(typed: str) -> float | str:
+    """Convert a typed coordinate to a number. If the text is not a number, return it unchanged: `rating` says what is
+    wrong."""
+    try:
+        return float(typed)
+    except ValueError:
+        return typed

@@ -1,0 +1,178 @@
+"""Messages to departments with their answers, for the writer, and the worklist of the department that answers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from types import MappingProxyType
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
+from gateway.pages.cases.refusals import with_standard_text
+from gateway.pages.feedback.message_form import named
+from gateway.pages.ratings.pictures import ACCEPTED, read_form
+from gateway.problems import problem_of, sentence
+from gateway.rpc_methods import cases, rating
+from gateway.usecases.message_routing import find_department
+from gateway.web.edit_conflicts import LAST_READ, revision_in, show_unsaved
+from gateway.web.page import Page, ThisPage, text_in
+
+own = APIRouter(prefix="/messages")
+work = APIRouter(prefix="/work/messages")
+
+A_PAGE: Final = 20
+SHOWN: Final = ("all", "mine")
+SCORES: Final = ("5", "4", "3", "2", "1")
+TYPED: Final = ("note", "department", "competent", "into", "solved", "score")
+FIELD_OF: Final = {"/action": "actions", "/to": "department"}
+
+_HAN: Final = re.compile("[\u3400-\u9fff]")
+_LATIN: Final = re.compile("[A-Za-z]{2}")
+
+Cursor = Annotated[str | None, Query(max_length=200)]
+
+
+@own.get("")
+async def list_own(page: ThisPage, cursor: Cursor = None) -> Response:
+    found = await page.call(rating.list_own_messages, cursor, A_PAGE)
+    return page.render("feedback/messages.html", found=found)
+
+
+@work.get("")
+async def list_work(
+    page: ThisPage, shown: Annotated[str, Query(max_length=20)] = SHOWN[0], cursor: Cursor = None
+) -> Response:
+    chosen = shown if shown in SHOWN else SHOWN[0]
+    # load the list without texts: reading a text is recorded, and the writer is told
+    found = await page.call(rating.list_message_work, chosen, cursor, A_PAGE, page.signed_in.name)
+    return page.render("feedback/work_messages.html", found=found, shown=chosen, filters=SHOWN)
+
+
+@own.get("/{message:code}")
+async def show_own(page: ThisPage, message: str) -> Response:
+    return await _show(page, message)
+
+
+@work.get("/{message:code}")
+async def show_work(page: ThisPage, message: str) -> Response:
+    return await _show(page, message)
+
+
+@own.post("/{message:code}")
+async def act_as_writer(page: ThisPage, message: str) -> Response:
+    return await _act(page, message, f"/messages/{message}")
+
+
+@work.post("/{message:code}")
+async def act_as_officer(page: ThisPage, message: str) -> Response:
+    return await _act(page, message, f"/work/messages/{message}")
+
+
+async def _show(
+    page: Page,
+    message_id: str,
+    status: int = 200,
+    faults: Mapping[str, str] = MappingProxyType({}),
+    posted: FormData | None = None,
+    pictures: Sequence[str] = (),
+) -> Response:
+    """Answer with the page of a message. Staff get the page for answering it, and its writer the page for reading the
+    answer. This does not depend on the address, since officers write messages, too."""
+    message: dict[str, Any] = await page.call(rating.get_message, message_id)
+    is_work = "merged" in message
+    choices = await _choices(page, message) if is_work else {"texts": (), "departments": ()}
+    typed = {name: text_in(posted, name) if posted else "" for name in TYPED}
+    if posted:
+        typed["note"] = with_standard_text(posted, "note")
+    return page.render(
+        "feedback/work_message.html" if is_work else "feedback/message.html",
+        status,
+        message=message,
+        texts=choices["texts"],
+        departments=_offices(page, message, choices["departments"]) if "hand_on" in message["actions"] else (),
+        faults=faults,
+        typed=typed,
+        scores=SCORES,
+        pictures=pictures,
+        accepted=ACCEPTED,
+        just_written="written" in page.request.query_params,
+    )
+
+
+async def _choices(page: Page, message: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the standard texts with which an officer can answer a message, and the departments to which they can
+    forward it."""
+    if not {"answer", "hand_on"}.intersection(message["actions"]):
+        return {"texts": (), "departments": ()}
+    # the text is the only sign of the writer's language: a text with any Chinese characters is from a reader of Chinese
+    written = " ".join(entry["text"] or "" for entry in message["history"] if entry["role"] == "citizen")
+    writer = "en" if _LATIN.search(written) and not _HAN.search(written) else None
+    choices: dict[str, Any] = await page.call(cases.get_answer_choices, page.say.language, writer)
+    return choices
+
+
+def _offices(page: Page, message: Mapping[str, Any], departments: Sequence[Mapping[str, Any]]) -> list[tuple[str, str]]:
+    """Return the departments to which a message can be forwarded, each as a value for the form and a name. The list
+    also has the message's own department in other regions."""
+    own = page.say.word("department", message["department"])
+    elsewhere = [
+        (f"{message['department']} {each['region']}", f"{own} · {page.say.pick(each['name'] or each['region'])}")
+        for each in message["offices"]
+    ]
+    return [*named(page, departments), *elsewhere]
+
+
+async def _act(page: Page, message_id: str, back: str) -> Response:
+    posted, pictures, picture_fault = await read_form(page, page.actor)
+    action = text_in(posted, "action")
+    if not action or picture_fault:
+        # without an action, somebody has pressed Enter in a field, so show the form with what was typed
+        faults = {"pictures": picture_fault} if picture_fault else {}
+        return await _show(page, message_id, 422 if faults else 200, faults, posted, pictures)
+    try:
+        note = with_standard_text(posted, "note")
+        details = await _details(page, posted, action) | {"pictures": pictures}
+        await page.call(rating.act_on_message, message_id, action, note or None, details)
+    except InvalidInput as error:
+        faults = {FIELD_OF.get(each["pointer"], each["pointer"][1:]): sentence(each, page.say) for each in error.faults}
+        return await _show(page, message_id, 422, faults, posted, pictures)
+    except TextChanged:
+        faults = {"note": page.say("meanwhile.written")}
+        return await _show(page, message_id, 412, faults, posted, pictures)
+    except NotPermitted as error:
+        if not (note := text_in(posted, "note")):
+            raise
+        # a colleague has forwarded it to another department
+        problem = problem_of(error)
+        why = page.say(f"problem.{problem.name}.detail")
+        return show_unsaved(page, problem.status, why, [(page.say("message.note"), note)], "/work/messages")
+    except ActionNotAllowed:
+        faults = {"actions": page.say("message.too-late")}
+        return await _show(page, message_id, 409, faults, posted)
+    except TooManyAttempts as error:
+        minutes = max(1, round(int(error.args[0]) / 60))
+        faults = {"note": page.say("message.too-many", minutes=minutes)}
+        return await _show(page, message_id, 429, faults, posted, pictures)
+    # this department may no longer read a message that it has forwarded
+    return RedirectResponse("/work/messages" if action == "hand_on" else back, 303)
+
+
+async def _details(page: Page, posted: FormData, action: str) -> dict[str, Any]:
+    score = text_in(posted, "score")
+    details: dict[str, Any] = {
+        "competent": text_in(posted, "competent") or None,
+        "into": text_in(posted, "into").lower() or None,
+        "solved": {"yes": True, "no": False}.get(text_in(posted, "solved")),
+        "score": int(score) if score in SCORES else None,
+        "checked": text_in(posted, "checked") == "1",
+        "revision": revision_in(posted),
+        **({"read": read} if (read := revision_in(posted, LAST_READ)) is not None else {}),
+    }
+    if action == "hand_on" and (office := text_in(posted, "department")):
+        department, _, region = office.partition(" ")
+        details |= {"to": await find_department(page.items, department), "region": region or None}
+    return details

@@ -1,0 +1,203 @@
+"""Places where people are served without a case: officers print posters for them, and visitors rate their visit."""
+
+from __future__ import annotations
+
+import secrets
+from contextlib import suppress
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
+from gateway.pages.department.home import item_names
+from gateway.pages.ratings.rating_form import RATER, RATER_SECONDS, Typed, form_page, origin_of, over, thanks
+from gateway.problems import sentence
+from gateway.rpc_methods import cases, rating
+from gateway.web.confirm_page import Question, ask_first, fields_of, is_sure
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.qr_codes import drawn
+
+router = APIRouter()
+
+A_PAGE: Final = 50
+DECISIONS: Final = ("count", "refuse")
+MOST_DIGITS: Final = 10
+LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
+
+Cursor = Annotated[str | None, Query(max_length=200)]
+
+
+@router.get("/department/places")
+async def list_places(page: ThisPage, cursor: Cursor = None) -> Response:
+    return await _list(page, cursor, await _known(page))
+
+
+@router.post("/department/places")
+async def add_place(page: ThisPage) -> Response:
+    posted = await page.form()
+    typed = {name: text_in(posted, name) for name in (*LANGUAGES, "region", "hall")}
+    names = {language: typed[language] for language in LANGUAGES}
+    known = await _known(page)
+    for field, kind in (("region", "regions"), ("hall", "halls")):
+        # a city without a list of offices and halls has no names, so officers type codes
+        if typed[field] and known[kind] and typed[field] not in known[kind]:
+            return await _list(page, None, known, typed, {field: page.say("rated-places.choose")})
+    try:
+        added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None)
+    except InvalidInput as error:
+        fault = error.faults[0]
+        at = fault["pointer"].rpartition("/")[2]
+        return await _list(page, None, known, typed, {at: sentence(fault, page.say)})
+    return RedirectResponse(f"/department/places/{added['id']}", 303)
+
+
+async def _known(page: Page) -> dict[str, dict[str, Any]]:
+    """Return the names of the regions and halls in which the officer's department works, by their codes."""
+    known: dict[str, dict[str, Any]] = await page.call_as_oneself(
+        cases.list_places, page.signed_in.actor.department or ""
+    )
+    return known
+
+
+async def _list(
+    page: Page,
+    cursor: str | None,
+    known: dict[str, dict[str, Any]],
+    typed: dict[str, str] | None = None,
+    faults: dict[str, str] | None = None,
+) -> Response:
+    places = await page.call_as_oneself(rating.list_places, cursor, A_PAGE)
+    status = 422 if faults else 200
+    fields = dict.fromkeys((*LANGUAGES, "region", "hall"), "") | (typed or {})
+    return page.render(
+        "feedback/rated_venues.html", status, places=places, known=known, typed=fields, faults=faults or {}
+    )
+
+
+@router.get("/department/places/{place:code}")
+async def show_poster(page: ThisPage, place: str) -> Response:
+    """Show the poster for the wall of a place. It has a QR code for the rating, and the same address as text."""
+    _ = page.signed_in
+    shown = await page.rpc.call(rating.get_place, place)
+    address = f"{page.request.app.state.settings.base_url}/rate/places/{place}"
+    return page.render("feedback/rated_venue_poster.html", rated=shown, address=address, qr=drawn(address))
+
+
+@router.get("/department/places/{place:code}/remove")
+async def ask_before_removing(page: ThisPage, place: str) -> Response:
+    _ = page.signed_in
+    shown = await page.rpc.call(rating.get_place, place)
+    return ask_first(
+        page,
+        Question(
+            title=page.say("sure.remove-place", name=page.say.pick(shown["name"])),
+            ends=[page.say("sure.remove-place-ends")],
+            button=page.say("sure.remove-place-button"),
+            keep=page.say("sure.go-back"),
+            page="/department/places",
+            address=f"/department/places/{place}/remove",
+        ),
+    )
+
+
+@router.post("/department/places/{place:code}/remove")
+async def remove_place(page: ThisPage, place: str) -> Response:
+    with suppress(NotFound):
+        # the place may already be gone, if the button was pressed twice
+        await page.call_as_oneself(rating.remove_place, place)
+    return RedirectResponse("/department/places", 303)
+
+
+@router.get("/department/ratings")
+async def list_anonymous_ratings(page: ThisPage, cursor: Cursor = None) -> Response:
+    ratings = await page.call_as_oneself(rating.list_anonymous_ratings, cursor, A_PAGE)
+    return page.render("feedback/anonymous_ratings.html", ratings=ratings, item_names=await item_names(page))
+
+
+@router.get("/auditor/ratings")
+async def list_marks(page: ThisPage, cursor: Cursor = None) -> Response:
+    return await _marks(page, cursor)
+
+
+async def _marks(page: Page, cursor: str | None = None, fault: str = "") -> Response:
+    marks = await page.call_as_oneself(rating.list_rating_marks, cursor, A_PAGE)
+    names = await item_names(page)
+    return page.render(
+        "feedback/auditor_ratings.html", 409 if fault else 200, marks=marks, item_names=names, fault=fault
+    )
+
+
+@router.post("/auditor/ratings")
+async def check_burst(page: ThisPage) -> Response:
+    """Save the auditor's decision whether a burst counts, which is many ratings that have arrived at once. The posted
+    field `ratings` says how many of them the auditor has seen."""
+    posted = await page.form()
+    place, kind, seen = (text_in(posted, name) for name in ("place", "kind", "ratings"))
+    decision = text_in(posted, "decision")
+    if decision not in DECISIONS or not (seen.isdecimal() and len(seen) < MOST_DIGITS):
+        return RedirectResponse("/auditor/ratings", 303)
+    if decision == "refuse" and not is_sure(posted):
+        return ask_first(
+            page,
+            Question(
+                title=page.say("bursts.sure", count=seen),
+                ends=[page.say("bursts.sure-ends"), page.say("bursts.sure-told")],
+                button=page.say("bursts.refuse"),
+                keep=page.say("sure.go-back"),
+                page="/auditor/ratings",
+                address="/auditor/ratings",
+                fields=fields_of(posted),
+            ),
+        )
+    try:
+        await page.call_as_oneself(rating.check_burst, place, kind, int(seen), decision == DECISIONS[0])
+    except NotFound:
+        return await _marks(page, fault=page.say("bursts.gone"))
+    return RedirectResponse("/auditor/ratings", 303)
+
+
+@router.get("/rate/places/{place:code}")
+async def show_visit_form(page: ThisPage, place: str) -> Response:
+    try:
+        visited = await page.rpc.call(rating.get_place, place)
+    except NotFound:
+        return over(page, "rating.place-gone", status=404)
+    return _form(page, visited, Typed())
+
+
+@router.post("/rate/places/{place:code}")
+async def rate_visit(page: ThisPage, place: str) -> Response:
+    typed, _ = await Typed.sent(page, None)
+    if typed.fault or typed.picture_fault:
+        return _form(page, await page.rpc.call(rating.get_place, place), typed)
+    origin, browser = origin_of(page), secrets.token_urlsafe(16)
+    # a browser without the cookie gets a new one with the answer. It should have got one with the form
+    unknown = {"browser": browser, "is_new": True}
+    try:
+        given = await page.rpc.call(
+            rating.rate_visit, place, typed.said(), origin if origin["browser"] else origin | unknown
+        )
+    except CaseAlreadyRated:
+        return over(page, "rating.visit-used")
+    except NotFound:
+        return over(page, "rating.place-gone", status=404)
+    response = thanks(page, given)
+    if origin["browser"] is None:
+        page.cookies.set(response, RATER, browser, RATER_SECONDS)
+    return response
+
+
+def _form(page: Page, visited: dict[str, Any], typed: Typed) -> Response:
+    return form_page(
+        page,
+        typed,
+        typed.fault if typed != Typed() else None,
+        title=visited["name"],
+        served=None,
+        reasons=visited["reasons"],
+        action=f"/rate/places/{visited['id']}",
+        back="",
+        hidden={},
+        may_be_anonymous=False,
+    )

@@ -1,0 +1,159 @@
+"""Saves answers while somebody is typing. The script of a page with questions sends each change."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import Any
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import JSONResponse, RedirectResponse, Response
+
+from contracts.errors import NotFound, TooManyDrafts
+from gateway.pages.documents.attachments import take_chosen
+from gateway.pages.forms.fields import as_posted
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.rpc_methods import cases
+from gateway.usecases.prefill import begin_filled
+from gateway.web.form_recovery import OPENER
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/drafts")
+
+MAX_FIELDS = 200
+_NONE = object()
+JSON = "application/json"
+BEFORE_DRAFT = "begun_offline"
+"""The name of a field that a script sends if there was no draft when somebody began to type. This happens without a
+network, and on the first page of an application."""
+
+
+SAVE = "_save"
+"""The name of the field with which a script names a save: an id of the page, a dot, and a number that rises."""
+MOST_LETTERS = 80
+
+
+@router.post("/{draft:code}")
+async def save_changes(page: ThisPage, draft: str) -> Response:
+    """Save the answers that were just changed. The page's script sends them and names them in the field `changed`.
+    Without a script, the whole form is saved."""
+    if JSON not in page.request.headers.get("accept", ""):
+        return await save_whole(page, draft, await take_chosen(page, lambda _: {"draft": draft}))
+    if page.visitor is None:
+        return _refuse_script(page, "unsent.signed-out", 401)
+    posted = await page.form()
+    item = await item_of(page, draft, posted)
+    form = FilledForm.posted(item, posted, page.say, is_whole=False)
+    names = [str(name) for name in posted.getlist("changed")[:MAX_FIELDS]]
+    changes = {name: form.content.get(name) for name in names if name in item["form"]["properties"]}
+    try:
+        saved = await _save(page, draft, item["code"], changes, posted)
+    except TooManyDrafts:
+        return _refuse_script(page, "draft.too-many", 409)
+    except NotFound:
+        return _refuse_script(page, "draft.gone-detail", 404)
+    told = _told_script(page, form, saved, changes) | await _hindrances(page, draft, item, changes)
+    return JSONResponse(told)
+
+
+async def _hindrances(page: Page, draft: str, item: dict[str, Any], changes: dict[str, Any]) -> dict[str, str]:
+    """Return the HTML of a hint if the date that was just typed means that the person applies too early or too late. So
+    they learn it at once, and not after they have filled in the rest."""
+    field = next((each["field"] for each in item.get("conditions", ()) if each.get("field") in changes), None)
+    if field is None:
+        return {}
+    found = (await page.call(cases.get_draft, draft)).get("hindrances", ())
+    shown = page.render("filing/eligibility.html", item=item, start={"hindrances": found})
+    return {"hindrances": bytes(shown.body).decode(), "hindered_by": field}
+
+
+async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData) -> dict[str, Any]:
+    if revision_in(posted) == 0 and BEFORE_DRAFT in posted:
+        # begin with the typed answers, and add what is known. Typed answers take precedence
+        typed = {name: value for name, value in changes.items() if value is not None}
+        return await begin_filled(page.rpc, page.actor, draft, item, typed, **save_in(posted))
+    return await save_draft(page, draft, item, changes, posted)
+
+
+async def save_draft(
+    page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData, base: int | None = None
+) -> dict[str, Any]:
+    """Save answers of a posted form in a draft, and return the answer of `cases`. `base` is the revision that the form
+    showed, if the form itself cannot name it."""
+    known = revision_in(posted) if base is None else base
+    saved: dict[str, Any] = await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
+    return saved
+
+
+def save_in(posted: FormData) -> dict[str, Any]:
+    """Return the id of this save as an argument for `cases`. With the id, a save does not conflict with earlier saves
+    from the same page.
+
+    The page's script sends the id. Without a script, the id is a hash of the encrypted field that says who has opened
+    the page, because this field is different on every page.
+    """
+    named = text_in(posted, SAVE)[:MOST_LETTERS]
+    opener = str(posted.get(OPENER, ""))
+    if not named and opener:
+        named = hashlib.sha256(opener.encode()).hexdigest()[:32]
+    return {"save": named} if named else {}
+
+
+async def save_whole(page: Page, draft: str, posted: FormData) -> Response:
+    """Save all answers of a form. Only pages that were opened before an upgrade still send the whole form to this
+    address."""
+    item = await item_of(page, draft, posted)
+    typed = FilledForm.posted(item, posted, page.say).content
+    await save_draft(page, draft, item["code"], typed, posted)
+    return RedirectResponse(f"{page.place.base}/drafts/{draft}?saved=1", 303)
+
+
+def _refuse_script(page: Page, said: str, status: int) -> Response:
+    """Answer a script whose changes could not be saved. It gets a text for the visitor, and a link to the page of
+    cases, which has more about it. People who must first sign in get no link."""
+    link = None if status == 401 else {"address": f"{page.place.base}/cases", "name": page.say("draft.to-the-cases")}
+    return JSONResponse({"said": page.say(said), "page": link}, status)
+
+
+async def item_of(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
+    """Return the service item in the version whose form was filled in. If the posted form does not name a version, use
+    that of the draft."""
+    if "item" not in posted:
+        described: dict[str, Any] = (await page.call(cases.get_draft, draft))["item"]
+        return described
+    item = await page.items.get(text_in(posted, "item")[:64])
+    if str(item.get("version", "")) == text_in(posted, "item_version"):
+        return item
+    try:
+        older: dict[str, Any] = (await page.call(cases.get_draft, draft))["item"]
+    except NotFound:
+        return item
+    return older
+
+
+def revision_in(posted: FormData) -> int:
+    text = text_in(posted, "base")
+    return int(text) if text.isascii() and text.isdecimal() and len(text) < 10 else 0
+
+
+def _told_script(page: Page, form: FilledForm, saved: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
+    fields = {field.name: field for section in form.sections for field in section.fields}
+    conflicts = [
+        {
+            "field": each["field"],
+            "value": as_posted(each["stands"]),
+            "said": page.say(
+                "draft.conflict",
+                label=fields[each["field"]].label,
+                value=fields[each["field"]].shown(each["stands"]) or page.say("draft.nothing"),
+                channel=page.say.word("channel", each["channel"]),
+            ),
+        }
+        for each in saved["conflicts"]
+        if each["field"] in fields
+    ]
+    # also tell the script if what it has sent was not saved, since somebody else has typed a newer answer
+    changed = {name: as_posted(value) for name, value in saved["changed"].items() if changes.get(name, _NONE) != value}
+    zone = page.request.app.state.zone
+    said = page.say("draft.saved-at", at=page.say.moment(saved["updated_at"], zone=zone))
+    return {"revision": saved["revision"], "said": said, "conflicts": conflicts, "changed": changed}

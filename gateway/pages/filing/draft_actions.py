@@ -1,0 +1,94 @@
+"""Actions on a whole draft: continue it on another device, move it to a newer form, delete it."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import NotFound
+from gateway.rpc_methods import cases
+from gateway.web.confirm_page import Question, ask_first
+from gateway.web.page import ThisPage, text_in
+from gateway.web.qr_codes import drawn
+
+router = APIRouter(prefix="/drafts")
+
+Token = Annotated[str, Query(max_length=200)]
+
+
+# this route must come before those of single drafts, which would take `go-on` for an id
+@router.get("/go-on")
+async def show_going_on(page: ThisPage, token: Token = "") -> Response:
+    """Show the page that the QR code opens. Only the button on this page uses the code in its address. Browsers also
+    load links that nobody has opened, and these must not use it up."""
+    _ = page.signed_in
+    try:
+        found = await page.call(cases.get_handover, token)
+    except NotFound:
+        return page.render("filing/draft_continue.html", status=404, item=None, token="")
+    return page.render("filing/draft_continue.html", item=await page.items.get(found["item"]), token=token)
+
+
+@router.post("/go-on")
+async def go_on(page: ThisPage) -> Response:
+    try:
+        found = await page.call(cases.take_over_draft, text_in(await page.form(), "token")[:200])
+    except NotFound:
+        return page.render("filing/draft_continue.html", status=404, item=None, token="")
+    return RedirectResponse(f"{page.place.base}/drafts/{found['draft']}", 303)
+
+
+@router.post("/{draft:code}/renew")
+async def renew_draft(page: ThisPage, draft: str) -> Response:
+    await page.form()
+    await page.call(cases.renew_draft, draft)
+    return RedirectResponse(f"{page.place.base}/drafts/{draft}?renewed=1", 303)
+
+
+@router.post("/{draft:code}/delete")
+async def delete_draft(page: ThisPage, draft: str) -> Response:
+    await page.form()
+    await page.call(cases.delete_draft, draft)
+    return RedirectResponse(f"{page.place.base}/cases", 303)
+
+
+@router.get("/{draft:code}/delete")
+async def ask_before_deleting(page: ThisPage, draft: str) -> Response:
+    found = await page.call(cases.get_draft, draft)
+    address = f"{page.place.base}/drafts/{draft}"
+    return ask_first(
+        page,
+        Question(
+            title=page.say("sure.delete-draft", name=page.say.pick(found["item"]["name"])),
+            ends=[page.say("sure.delete-draft-ends")],
+            button=page.say("draft.delete"),
+            keep=page.say("sure.delete-draft-keep"),
+            page=address,
+            address=f"{address}/delete",
+        ),
+    )
+
+
+@router.get("/{draft:code}/renew")
+async def return_to_draft(page: ThisPage, draft: str) -> Response:
+    """Redirect to the draft. This address is only meant for posts. Browsers also open it with GET if somebody reloads
+    the page that answered a post, or reads that page in another language."""
+    return RedirectResponse(f"{page.place.base}/drafts/{draft}", 303)
+
+
+@router.get("/{draft:code}/qr")
+async def show_qr_button(page: ThisPage, draft: str) -> Response:
+    return RedirectResponse(f"{page.place.base}/drafts/{draft}", 303)
+
+
+@router.post("/{draft:code}/qr")
+async def show_qr(page: ThisPage, draft: str) -> Response:
+    """Show a QR code that opens the draft on the citizen's phone. It works once, for ten minutes, and signs nobody
+    in."""
+    await page.form()
+    offered = await page.call(cases.hand_over_draft, draft)
+    # the token is in the query, since no log contains queries
+    link = f"{page.request.app.state.settings.base_url}/drafts/go-on?token={offered['token']}"
+    return page.render("filing/draft_qr.html", draft=draft, qr=drawn(link), until=offered["expires_at"])

@@ -1,0 +1,224 @@
+"""A draft as the pages for filing need it: its groups of questions, its documents, and the state of each."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, Final
+
+from contracts.errors import Fault, NotFound
+from gateway.auth.channels import VISIT_PLACE
+from gateway.pages.documents.attachments import HANDED_IN, described, document_names
+from gateway.pages.forms.fields import Field, shown_value
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.rpc_methods import cases
+from gateway.usecases.prefill import source_of
+from gateway.web.edit_conflicts import marks_of
+from gateway.web.page import Page
+
+NOT_BEGUN, UNDER_WAY, DONE, WRONG, OPTIONAL, READY = "not-begun", "under-way", "done", "wrong", "optional", "ready"
+"""The states in which a task on the list of steps can be. `OPTIONAL` means that the task has no answers yet, and does
+not need any."""
+
+TO_DO: Final = (NOT_BEGUN, UNDER_WAY, WRONG)
+
+MOST_ON_ONE_PAGE: Final = 10
+"""The most questions of a form that are all on one page. A longer form has a page for each group of questions. What the
+account usually knows does not count (`x-known`), because nobody has to type it."""
+MOST_PAPERS_AT_LAST: Final = 4
+"""The most documents that are handed in on the last page. If there are more, they have a page of their own before
+it."""
+MOST_STEPS: Final = 5
+"""The most steps of an application without a list of them. With fewer steps, each one simply leads to the next."""
+
+ALL: Final = "all"
+"""Used in an address in place of a group's number, for the page with all questions of the form. Clerks open this page
+to type what a citizen says."""
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    title: str
+    address: str
+    state: str
+
+
+@dataclass(frozen=True)
+class Opened:
+    """A draft with its form, documents and steps, as the pages for filing need it. `found` is the answer of
+    `cases.get_draft`."""
+
+    page: Page
+    found: dict[str, Any]
+
+    @property
+    def draft(self) -> dict[str, Any]:
+        draft: dict[str, Any] = self.found["draft"]
+        return draft
+
+    @property
+    def item(self) -> dict[str, Any]:
+        item: dict[str, Any] = self.found["item"]
+        return item
+
+    @property
+    def address(self) -> str:
+        return address_of(self.page, self.draft["id"])
+
+    @cached_property
+    def form(self) -> FilledForm:
+        """The form with its answers, what is wrong with them, and the source of each."""
+        return self.form_with(self.found["faults"])
+
+    def form_with(self, faults: list[Fault], typed: Mapping[str, Any] | None = None) -> FilledForm:
+        """Return the form with what is wrong with its answers. `typed` has answers that replace saved ones."""
+        say, answers = self.page.say, self.draft["form"] | (typed or {})
+        form = FilledForm.filled(self.item, answers, say).with_faults(faults, document_names(self.item, say))
+        sources = self.draft.get("sources", {})
+        return form.with_sources({name: source_of(self.page, source) for name, source in sources.items()})
+
+    @property
+    def shown_form(self) -> FilledForm:
+        """The form for people on their own device. It shows no fault for a date that is too early to apply, because
+        they can ask for a reminder. The states of the tasks still use `form`, since such an application cannot be filed
+        yet."""
+        return self.without_early_days(self.form)
+
+    def without_early_days(self, form: FilledForm) -> FilledForm:
+        hindrances = self.found.get("hindrances", ()) if self.page.place.is_own_device else ()
+        return form.without_early_days(self.item, hindrances)
+
+    @property
+    def marks(self) -> str:
+        """Checksums of the saved answers. The page sends them back with the form, and so tells which answers its reader
+        has changed."""
+        return marks_of({name: shown_value(value) for name, value in self.draft["form"].items()})
+
+    @property
+    def is_on_one_page(self) -> bool:
+        """Whether all questions are on one page. Clerks have a list of groups, and a kiosk has a page for each
+        question."""
+        typed = [each for each in self.item["form"]["properties"].values() if not each.get("x-known")]
+        return self.page.place.is_own_device and len(typed) <= MOST_ON_ONE_PAGE
+
+    @property
+    def are_papers_at_last(self) -> bool:
+        asked = [each for each in self.item.get("documents", ()) if each["source"] == "applicant"]
+        return self.page.place.is_own_device and len(asked) <= MOST_PAPERS_AT_LAST
+
+    @cached_property
+    def steps(self) -> list[str]:
+        """The addresses of all pages of the application, in their order."""
+        questions = dict.fromkeys(task.address for task in self.groups.values())
+        papers = [] if self.are_papers_at_last else [f"{self.address}/documents"]
+        return [*questions, *papers, f"{self.address}/check"]
+
+    @property
+    def has_list(self) -> bool:
+        """Whether the application has a page that lists all its steps."""
+        return not self.page.place.is_own_device or len(self.steps) > MOST_STEPS
+
+    def step_of(self, address: str) -> tuple[int, int] | None:
+        """Return which step the page at this address is, and how many steps there are. Return `None` if the application
+        has a list of steps, which replaces these numbers."""
+        return None if self.has_list or address not in self.steps else (self.steps.index(address) + 1, len(self.steps))
+
+    def before(self, address: str) -> str:
+        """Return the address of the step before this page, or of the list of steps. Before the first step, it is the
+        page of the item."""
+        if self.has_list:
+            return self.address
+        at = self.steps.index(address) if address in self.steps else len(self.steps) - 1
+        return self.steps[at - 1] if at else f"{self.page.place.base}/items/{self.item['code']}"
+
+    def question_at(self, name: str) -> str:
+        """Return the address of a kiosk's page for a question. In the field's name, underscores become hyphens. Names
+        of fields have no hyphens, so this can be reversed."""
+        return f"{self.address}/questions/{name.replace('_', '-')}"
+
+    @cached_property
+    def groups(self) -> dict[int, Task]:
+        """The groups that have at least one question to answer, as tasks, by their numbers in the form."""
+        return {
+            number: Task(
+                section.title,
+                f"{self.address}/questions/{ALL if self.is_on_one_page else number}",
+                _state_of(section.fields),
+            )
+            for number, section in enumerate(self.form.sections, 1)
+            if any(field.is_asked for field in section.fields)
+        }
+
+    @cached_property
+    def documents(self) -> Task | None:
+        shown = described(self.item, self.found["documents"], self.page)
+        if not shown:
+            return None
+        title = self.page.say("document.title")
+        address = f"{self.address}/{'check' if self.are_papers_at_last else 'documents'}"
+        return Task(title, address, _state_of_documents(shown, self.page))
+
+    @property
+    def tasks(self) -> list[Task]:
+        """All tasks that have to be done before the last page: the groups of questions, and the documents."""
+        return [*self.groups.values(), *([self.documents] if self.documents else [])]
+
+    @property
+    def check(self) -> Task:
+        is_ready = not any(task.state in TO_DO for task in self.tasks)
+        return Task(self.page.say("filing.check"), f"{self.address}/check", READY if is_ready else NOT_BEGUN)
+
+    @property
+    def next(self) -> Task:
+        """The task whose page people see first when they open the draft again: the first one that is not complete, or
+        the last page."""
+        return next((task for task in self.tasks if task.state in TO_DO), self.check)
+
+    def after(self, group: str) -> Task:
+        """Return the task that comes after a group of questions. Tasks that are already complete are skipped, for
+        example because all their answers were known."""
+        last = max(self.groups) if group == ALL else int(group)
+        later = [task for number, task in self.groups.items() if number > last and task.state != DONE]
+        if self.documents and self.documents.state in TO_DO:
+            later.append(self.documents)
+        return later[0] if later else self.check
+
+
+async def open_draft(page: Page, draft: str) -> Opened:
+    return Opened(page, await page.call(cases.get_draft, draft))
+
+
+def address_of(page: Page, draft: str) -> str:
+    return f"{page.place.base}/drafts/{draft}"
+
+
+def numbers_of(group: str, form: FilledForm) -> Collection[int]:
+    """Return the numbers of the form's sections that are on the page of a group. Raise `NotFound` if the form has no
+    such group."""
+    numbers = range(1, len(form.sections) + 1)
+    if group == ALL:
+        return numbers
+    if not (group.isascii() and group.isdecimal() and len(group) < 4 and int(group) in numbers):
+        raise NotFound("questions", group)
+    return (int(group),)
+
+
+def _state_of(fields: Iterable[Field]) -> str:
+    asked = [field for field in fields if field.is_asked]
+    is_begun = any(field.has_answer for field in asked)
+    if any(field.fault and field.has_answer for field in asked):
+        return WRONG
+    if any(field.fault for field in asked):
+        return UNDER_WAY if is_begun else NOT_BEGUN
+    return DONE if is_begun else OPTIONAL
+
+
+def _state_of_documents(documents: list[dict[str, Any]], page: Page) -> str:
+    files = [file for document in documents for file in document["files"]]
+    if page.place is not VISIT_PLACE and any(document["is_missing"] for document in documents):
+        if any(file["said"] for file in files):
+            return WRONG
+        return UNDER_WAY if files else NOT_BEGUN
+    # at the counter, documents are on paper, so a file is optional
+    return DONE if any(file["status"] in HANDED_IN for file in files) else OPTIONAL

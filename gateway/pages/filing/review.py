@@ -1,0 +1,345 @@
+"""The last page of an application: the documents, all answers, the consents and declarations, and the only button that
+files it.
+
+Answers can be changed here. Every button first saves what was typed and chosen on the page.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Annotated, Any, Final
+
+from fastapi import APIRouter, Query
+from starlette.datastructures import FormData
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
+from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.pages.cases.action_forms import seen_in
+from gateway.pages.cases.staff_view import answers_in_words
+from gateway.pages.documents.attachments import (
+    are_refused,
+    brought_later,
+    described,
+    document_names,
+    earlier_files,
+    faults_at,
+    is_attached,
+    is_gone,
+    take_chosen,
+)
+from gateway.pages.documents.declarations import declarable, declared_in
+from gateway.pages.documents.evidence import consents_in, offers
+from gateway.pages.filing.autosave import item_of, revision_in, save_draft
+from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
+from gateway.pages.filing.draft_context import Opened, address_of, open_draft
+from gateway.pages.filing.questions import BACK, autocomplete_for, changes_in
+from gateway.pages.filing.wrong_applicant_warning import doubts_of_number
+from gateway.pages.forms.fields import shown_value
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.rpc_methods import cases
+from gateway.usecases.filing import account_of, filing_options
+from gateway.web.edit_conflicts import is_as_read
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/drafts")
+
+MOST_LOOKS: Final = 20
+"""How often the last page at a kiosk reloads itself to show pictures that a phone has taken. This is for browsers
+without scripts."""
+Looks = Annotated[int, Query(ge=0, le=MOST_LOOKS)]
+
+RENEWAL = "renewal"
+"""The parameter that marks the last page of a renewal. All its answers are already there, because they come from the
+certificate that is renewed."""
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """An answer as a kiosk lists it on the last page. `address` leads to the page of its question."""
+
+    label: str
+    text: str
+    source: str
+    fault: str
+    doubt: str
+    address: str
+
+    @property
+    def is_left_out(self) -> bool:
+        return not (self.text or self.fault or self.doubt)
+
+
+@dataclass(frozen=True, slots=True)
+class Ticks:
+    """The checkboxes that were ticked on the last page, for example for consents. The draft does not save them, so they
+    are posted with each form."""
+
+    consents: Collection[str] = ()
+    declarations: Collection[str] = ()
+    seen: Collection[str] = ()
+
+    @classmethod
+    def posted(cls, posted: FormData) -> Ticks:
+        return cls(consents_in(posted), declared_in(posted), seen_in(posted))
+
+
+class AnsweredTwice(DraftChanged):
+    """Raised when somebody else has saved another answer to a question that this person has answered on the page.
+
+    `typed` has the answers of this person, and `conflicts` what `cases.save_draft` says about them.
+    """
+
+    def __init__(self, draft: str, revision: int, typed: dict[str, Any], conflicts: list[dict[str, Any]]) -> None:
+        super().__init__(draft, revision)
+        self.typed = typed
+        self.conflicts = conflicts
+
+
+@router.get("/{draft:code}/check")
+async def show_answers(page: ThisPage, draft: str, looks: Looks = 0) -> Response:
+    opened = await open_draft(page, draft)
+    if opened.draft["newer"]:
+        return RedirectResponse(f"{opened.address}?outdated=1", 303)
+    return await _page(page, opened, Ticks(), looks=looks)
+
+
+@router.post("/{draft:code}/submit")
+async def submit(page: ThisPage, draft: str) -> Response:
+    posted = await take_chosen(page, lambda _: {"draft": draft})
+    item, ticks = await item_of(page, draft, posted), Ticks.posted(posted)
+    changed: DraftChanged | None = None
+    try:
+        revision, answers = await _save_answers(page, draft, item, posted)
+        if held_up := await _ask_first(page, draft, item, answers, posted):
+            return held_up
+        if SHOWN in posted and have_changed((opened := await open_draft(page, draft)).found, posted):
+            return await _page(page, opened, ticks, status=409, told=page.say("costs.changed"))
+        return await _file(page, draft, item, ticks, revision, is_whole="later" not in posted)
+    except InvalidInput as error:
+        return await _page(page, await open_draft(page, draft), ticks, status=422, faults=error.faults)
+    except NotFiledHere as error:
+        told = where_to_go(page, error)
+    except DraftChanged as error:
+        told, changed = page.say("filing.changed-meanwhile"), error
+    except ItemVersionOutdated:
+        page.items.forget(item["code"])
+        return RedirectResponse(f"{address_of(page, draft)}?outdated=1", 303)
+    return await _page(page, await open_draft(page, draft), ticks, status=409, told=told, changed=changed)
+
+
+async def _ask_first(
+    page: Page, draft: str, item: dict[str, Any], answers: dict[str, Any], posted: FormData
+) -> Response | None:
+    """Return the page again if a file was refused, or if it has not warned of an odd answer yet. `answers` is empty if
+    the page has changed none."""
+    other_person: dict[str, tuple[str, str]] = {}
+    if page.place is VISIT_PLACE:
+        # the draft is gone if the button was pressed twice
+        with suppress(NotFound):
+            saved = answers or (await open_draft(page, draft)).draft["form"]
+            other_person = doubts_of_number(page, item, saved, await account_of(page.rpc, page.actor))
+            answers = saved if other_person else answers
+    form = FilledForm.filled(item, answers, page.say).also_doubting(other_person) if answers else None
+    if not (form and form.asking_about(posted).has_faults) and (not are_refused(page) or is_gone(page)):
+        return None
+    opened = await open_draft(page, draft)
+    return await _page(page, opened, Ticks.posted(posted), status=422, posted=posted, other_person=other_person)
+
+
+@router.post("/{draft:code}/check")
+async def save_answers(page: ThisPage, draft: str) -> Response:
+    """Save an answer that was changed on the page, and show the page again."""
+    posted = await take_chosen(page, lambda _: {"draft": draft})
+    return await show_again(page, draft, posted)
+
+
+async def show_again(page: Page, draft: str, posted: FormData) -> Response:
+    """Save what was typed on the page, and show the page again with all its ticked checkboxes. This happens whenever
+    somebody uploads a file or changes an answer without scripts, since that sends the whole form."""
+    told, changed = "", None
+    try:
+        await _save_answers(page, draft, await item_of(page, draft, posted), posted)
+    except DraftChanged as error:
+        told, changed = page.say("filing.changed-meanwhile"), error
+    opened = await open_draft(page, draft)
+    if BACK in posted and not told:
+        return RedirectResponse(opened.before(opened.check.address), 303)
+    return await _page(page, opened, Ticks.posted(posted), told=told, changed=changed)
+
+
+async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: FormData) -> tuple[int, dict[str, Any]]:
+    """Save the answers that were changed on the page. Return the revision of the draft that the person now sees, and
+    its answers. Only this revision may be filed. The answers are empty if the page had no questions.
+
+    Raise `DraftChanged` if somebody else has changed an answer in the meantime, because this person has not seen the
+    new answer. Raise `AnsweredTwice` if both have changed the same one.
+    """
+    base = revision_in(posted)
+    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.say, is_whole=False))
+    if not changes:
+        return base, {}
+    try:
+        saved = await save_draft(page, draft, item["code"], changes, posted)
+    except NotFound:
+        # the draft was already filed: somebody who presses the button twice is then led to the case
+        return base, {}
+    # without scripts the page sends all answers, also those that its reader has left as they were
+    own = [
+        each
+        for each in saved["conflicts"]
+        if not is_as_read(posted, each["field"], shown_value(changes[each["field"]]))
+    ]
+    if own:
+        raise AnsweredTwice(draft, saved["revision"], {each["field"]: changes[each["field"]] for each in own}, own)
+    if saved["conflicts"] or any(value != changes.get(name) for name, value in saved["changed"].items()):
+        raise DraftChanged(draft, saved["revision"])
+    return int(saved["revision"]), saved["form"]
+
+
+async def _file(
+    page: Page, draft: str, item: dict[str, Any], ticks: Ticks, revision: int, *, is_whole: bool
+) -> Response:
+    said = await filing_options(
+        page.rpc,
+        page.actor,
+        consents=ticks.consents or None,
+        declarations=ticks.declarations or None,
+        revision=revision,
+        is_whole=is_whole,
+    )
+    if ticks.seen:
+        said["seen"] = ticks.seen
+    if "parts" in item:
+        joint = await page.call(cases.submit_joint_draft, draft, **said)
+        return RedirectResponse(f"{page.place.base}/joint/{joint['number']}?submitted=1", 303)
+    case = await page.call(cases.submit_draft, draft, **said)
+    if page.place is KIOSK_PLACE:
+        return RedirectResponse(f"{page.place.base}/sent/{case['number']}", 303)
+    return RedirectResponse(f"{page.place.base}/cases/{case['number']}?submitted=1", 303)
+
+
+def where_to_go(page: Page, error: NotFiledHere) -> str:
+    _, department, _, region_name, halls = error.args
+    names = page.say("list.comma").join(page.say.pick(name) for name in halls) or page.say("cross-region.no-hall")
+    place = {"department": page.say.word("department", department), "region": page.say.pick(region_name)}
+    return page.say("cross-region.go-to", halls=names, **place)
+
+
+async def _page(
+    page: Page,
+    opened: Opened,
+    ticks: Ticks,
+    *,
+    status: int = 200,
+    faults: list[Fault] | None = None,
+    told: str = "",
+    looks: int = 0,
+    changed: DraftChanged | None = None,
+    posted: FormData | None = None,
+    other_person: Mapping[str, tuple[str, str]] | None = None,
+) -> Response:
+    """Answer with the last page of an application. If the filing was refused, the page shows its `faults`, and
+    otherwise what is still missing in the draft. After `AnsweredTwice`, it shows what this person has typed, and beside
+    it what somebody else has saved. If `posted` is given, the page also warns of odd answers."""
+    item, found, say = opened.item, opened.found["documents"], page.say
+    at, others = faults_at(faults or [], item, page)
+    form = opened.form_with(others) if faults else opened.form
+    if isinstance(changed, AnsweredTwice):
+        form = opened.form_with(opened.found["faults"], changed.typed).with_conflicts(changed.conflicts)
+    elif changed is None:
+        form = opened.without_early_days(form)
+    if posted is not None:
+        form = form.also_doubting(other_person or {}).asking_about(posted)
+    is_at_counter = page.place is VISIT_PLACE
+    earlier = await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.are_papers_at_last else {}
+    documents = described(item, found, page, faults=at, earlier=earlier)
+    is_at_kiosk = page.place is KIOSK_PLACE
+    answers = _answers(opened, form) if is_at_kiosk else {}
+    before = form.answered_before() if is_at_kiosk else None
+    at_fields = [(answer.address, answer.label, answer.fault) for part in answers.values() for answer in part]
+    if not is_at_kiosk:
+        at_fields = [(f"#{each.name}", each.label, each.fault) for each in form.wrong_fields]
+    return page.render(
+        "kiosk/review.html" if is_at_kiosk else "filing/review.html",
+        status=status,
+        item=item,
+        is_other_person=bool(other_person),
+        is_renewal=RENEWAL in page.request.query_params,
+        draft=opened.draft,
+        marks=opened.marks,
+        address=opened.address,
+        answers=answers,
+        form=form.without_unasked().for_browser(autocomplete_for(page)),
+        step=opened.step_of(opened.check.address),
+        back=opened.before(opened.check.address),
+        documents=documents,
+        takes_papers=opened.are_papers_at_last,
+        documents_at=opened.check.address,
+        may_attach=True,
+        may_remove=True,
+        attached=is_attached(page),
+        lacking=_lacking(opened, at_fields, documents) + [("", fault) for fault in form.other_faults],
+        told=told,
+        # during an upgrade, an older `cases` does not send them
+        start={"hindrances": opened.found.get("hindrances", ())},
+        existing=opened.found.get("existing", ()),
+        repeats=opened.found.get("repeats", ()),
+        answers_in_words=partial(answers_in_words, item, page),
+        until_acceptance=[] if is_at_counter else brought_later(found, document_names(item, say)),
+        seen=ticks.seen if is_at_counter else None,
+        costs=costs_in(opened.found, say),
+        offers=offers(item, say, ticks.consents),
+        declaring="application",
+        declarable=declarable(item, found, say, ticks.declarations),
+        filer=page.signed_in.name,
+        last_question=opened.question_at(before.name) if before else f"{page.place.base}/apply",
+        upload_target={"draft": opened.draft["id"]},
+        next_look=looks + 1 if looks < MOST_LOOKS else None,
+    )
+
+
+def _answers(opened: Opened, form: FilledForm) -> dict[str, list[Answer]]:
+    """Return the answers that a kiosk shows on the last page, grouped by the titles of the question groups. Personal
+    data is masked, since other people may see the screen. Each answer links to the page of its question."""
+    return {
+        opened.groups[number].title: [
+            Answer(
+                label=field.label,
+                text=form.overseen(field) if field.has_answer else "",
+                source=field.source,
+                fault=field.fault,
+                doubt=field.doubt,
+                address=opened.question_at(field.name),
+            )
+            for field in section.fields
+            if field.is_asked
+        ]
+        for number, section in enumerate(form.sections, 1)
+        if number in opened.groups
+    }
+
+
+def _lacking(
+    opened: Opened, at_fields: list[tuple[str, str, str]], documents: list[dict[str, Any]]
+) -> list[tuple[str, str]]:
+    """Return everything that is wrong or missing in the application. Each entry has a sentence, and the address at
+    which people can correct it."""
+    say = opened.page.say
+    papers = "" if opened.are_papers_at_last else f"{opened.address}/documents"
+    at_documents = [(f"{papers}#document-{each['code']}", each["name"], each["fault"]) for each in documents]
+    return [
+        (address, say("form.fault", label=label, fault=fault))
+        for address, label, fault in [*at_fields, *at_documents]
+        if fault
+    ]
+
+
+@router.get("/{draft:code}/submit")
+async def return_to_answers(page: ThisPage, draft: str) -> Response:
+    """Redirect to the last page of the application. This address is only meant for posts. Browsers also open it with
+    GET if somebody reloads the page that answered a post, or reads that page in another language."""
+    return RedirectResponse(f"{address_of(page, draft)}/check", 303)

@@ -1,0 +1,61 @@
+"""The page of a draft: how long it is kept, how to continue on another device, and for a long form the list of steps.
+
+A short form has no such page: people who come back are led to the place where they were.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from gateway.pages.filing.draft_context import DONE, OPTIONAL, open_draft
+from gateway.pages.filing.quick_filing import is_confirmable
+from gateway.pages.forms.fields import shown_value
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/drafts")
+
+TOLD = ("saved", "outdated", "renewed")
+USED = "used"
+"""The status of a document from a register after its answers were copied to the form."""
+
+
+@router.get("/{draft:code}")
+async def show_tasks(page: ThisPage, draft: str) -> Response:
+    opened = await open_draft(page, draft)
+    if is_confirmable(opened) and not page.request.query_params:
+        return RedirectResponse(f"{opened.address}/confirmation", 303)
+    found, item = opened.draft, opened.item
+    told = next((word for word in TOLD if word in page.request.query_params), "")
+    registers = opened.found.get("registers", ())
+    is_told_more = told or found["newer"] or found["left_over"] or found.get("is_lost")
+    if not (opened.has_list or is_told_more or any(each["status"] != USED for each in registers)):
+        return RedirectResponse(opened.next.address, 303)
+    return page.render(
+        "filing/task_list.html",
+        item=item,
+        draft=found,
+        registers=registers,
+        address=opened.address,
+        tasks=[*opened.tasks, opened.check] if opened.has_list else [],
+        done=sum(task.state in (DONE, OPTIONAL) for task in opened.tasks),
+        next=opened.next,
+        told=told,
+        left_over=_left_over(item, found, page),
+        lost=_labels(item, found["newer"]["left_over"], page) if found["newer"] else [],
+    )
+
+
+def _labels(item: dict[str, Any], names: list[str], page: Page) -> list[str]:
+    properties = item["form"]["properties"]
+    return [page.say.pick(properties.get(name, {}).get("x-title")) or name for name in names]
+
+
+def _left_over(item: dict[str, Any], draft: dict[str, Any], page: Page) -> list[tuple[str, str]]:
+    """Return answers that were typed into an older version of the form, and for which the present version has no place.
+    Each has a label: the title of the field with the same name if there still is one, and otherwise the name itself."""
+    left: dict[str, Any] = draft["left_over"]
+    labels = _labels(item, list(left), page)
+    return [(label, shown_value(value)) for label, value in zip(labels, left.values(), strict=True)]

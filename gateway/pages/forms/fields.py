@@ -1,0 +1,206 @@
+"""Makes the fields of a form from its JSON Schema: the control of each field, its value, and how to read what was
+typed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from types import MappingProxyType
+from typing import Any, Final
+
+from contracts.typed_forms import ONE_LINE, as_meant
+from gateway.i18n import Catalogue
+from gateway.masking import is_identifier
+
+LIST_FROM = 8
+"""The number of choices from which on a field is a drop-down list. With fewer choices, all are shown at once."""
+
+_TRUE, _FALSE = "true", "false"
+_DIGITS: Final = r"\d|\\d|\[(?:\d-\d|\d)+\]|\{\d+(?:,\d*)?\}|[*+?|)]|\((?:\?:)?"
+_ONLY_DIGITS: Final = re.compile(rf"\^(?:{_DIGITS})+\$")
+_ONLY_AMOUNTS: Final = re.compile(rf"\^(?:{_DIGITS}|\\\.|\[(?:\d-\d|\d)*\.(?:\d-\d|\d)*\])+\$")
+"""Match the patterns (`pattern` in JSON Schema) of texts that have nothing but digits, and perhaps a decimal point.
+Amounts of money are such texts, since numbers would be rounded."""
+_INPUT_TYPES = {"email": "email", "date": "date", "uri": "url"}
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    value: str
+    label: str
+
+
+@dataclass(frozen=True, slots=True)
+class Field:
+    """A field of a form. `control` is the template macro that draws it: text, date, textarea, radios, select or
+    checkboxes."""
+
+    name: str
+    label: str
+    hint: str
+    control: str
+    input_type: str
+    is_required: bool
+    max_length: int | None
+    choices: tuple[Choice, ...]
+    value: Any = ""
+    preset: str = ""
+    """The choice that is selected before somebody has chosen anything."""
+    fault: str = ""
+    autocomplete: str = ""
+    input_mode: str = ""
+    """The keyboard that a phone shows (`inputmode` in HTML)."""
+    show_if: Mapping[str, list[str]] = field(default_factory=dict)
+    """The condition under which the field is shown, or empty if it always is. It names other fields, each with some
+    values. Each of these fields must have one of its values."""
+    needed_if: Mapping[str, list[str]] = field(default_factory=dict)
+    """The answers that make this one necessary, in the form of `show_if`. It is empty if no answer decides that."""
+    needed_when: str = ""
+    """The same in words."""
+    is_asked: bool = True
+    is_new: bool = False
+    """Whether the field was not on the previous page, and is shown now because of an answer there."""
+    is_identifier: bool = False
+    example: str = ""
+    """An example of a valid answer, which is shown after an invalid one."""
+    known: str = ""
+    """The fact about the applicant that the field asks for (`x-known`)."""
+    source: str = ""
+    """A text that says where the answer came from, such as a register. It is empty if somebody has typed the answer."""
+
+    doubt: str = ""
+    """A text that says why the answer cannot be true (`gateway.pages.forms.plausibility`). Nothing is refused because
+    of it."""
+    doubt_mark: str = ""
+    """What the form posts to say that its reader has seen the doubt."""
+
+    @property
+    def has_answer(self) -> bool:
+        return self.value not in ("", [])
+
+    @property
+    def is_short(self) -> bool:
+        return self.max_length is not None and self.max_length <= 25
+
+    def shown(self, value: Any) -> str:
+        """Return a value of this field in words, with the labels of its choices."""
+        labels = {choice.value: choice.label for choice in self.choices}
+        posted = as_posted(value)
+        parts = posted if isinstance(posted, list) else [posted]
+        return ", ".join(labels.get(part, part) for part in map(str, parts))
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    title: str
+    fields: tuple[Field, ...]
+
+
+def made_of(
+    item: Mapping[str, Any],
+    name: str,
+    value: Any,
+    say: Catalogue,
+    *,
+    is_asked: bool,
+    is_required: bool,
+    needed_if: Mapping[str, list[str]] = MappingProxyType({}),
+) -> Field:
+    schema = item["form"]["properties"][name]
+    choices = _choices(schema, say)
+    return Field(
+        name=name,
+        label=say.pick(schema.get("x-title")) or name,
+        hint=say.pick(schema.get("x-hint")),
+        control=_control(schema, choices),
+        input_type=_INPUT_TYPES.get(schema.get("format", ""), "text"),
+        # a field with a default always has an answer, so do not mark it as optional
+        is_required=is_required or "default" in schema,
+        max_length=schema.get("maxLength"),
+        choices=choices,
+        value=as_posted(value),
+        preset=as_posted(schema.get("default")),
+        input_mode=_input_mode(schema),
+        show_if={other: posted_values(values) for other, values in schema.get("x-show-if", {}).items()},
+        needed_if=needed_if,
+        needed_when=_needed_when(item["form"]["properties"], needed_if, say),
+        is_asked=is_asked,
+        is_identifier=is_identifier(name, schema),
+        example=as_posted(item.get("example", {}).get(name)),
+        known=schema.get("x-known", ""),
+    )
+
+
+def _needed_when(properties: Mapping[str, Any], needed_if: Mapping[str, list[str]], say: Catalogue) -> str:
+    """Return the answers that make a field necessary in words, such as: needed if “Register with” is “The father”."""
+    said = []
+    for name, values in needed_if.items():
+        labels = {choice.value: choice.label for choice in _choices(properties[name], say)}
+        answers = say("list.comma").join(labels.get(value, value) for value in values)
+        said.append(say("form.needed-if", question=say.pick(properties[name].get("x-title")) or name, answer=answers))
+    return " ".join(said)
+
+
+def _choices(schema: Mapping[str, Any], say: Catalogue) -> tuple[Choice, ...]:
+    if schema.get("type") == "boolean":
+        return (Choice(_TRUE, say("form.yes")), Choice(_FALSE, say("form.no")))
+    labels = schema.get("x-labels", {})
+    values = schema.get("enum") or schema.get("items", {}).get("enum", ())
+    return tuple(Choice(str(value), say.pick(labels.get(str(value))) or str(value)) for value in values)
+
+
+def _control(schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:
+    if schema.get("type") == "array":
+        return "checkboxes"
+    if choices:
+        # a list is enough if there is a default, since people seldom change it
+        return "select" if len(choices) >= LIST_FROM or "default" in schema else "radios"
+    return "textarea" if schema.get("maxLength", 0) > ONE_LINE and "format" not in schema else "text"
+
+
+def _input_mode(schema: Mapping[str, Any]) -> str:
+    """Return the keyboard that a phone should show for a field (`inputmode`). The one with digits has no minus, so it
+    is only for fields in which nothing but digits can be valid. The telephone keyboard has the plus before a country's
+    code."""
+    if schema.get("x-known") == "phone" or schema.get("format") == "telephone":
+        return "tel"
+    if _ONLY_DIGITS.fullmatch(schema.get("pattern", "")):
+        return "numeric"
+    if _ONLY_AMOUNTS.fullmatch(schema.get("pattern", "")):
+        return "decimal"
+    if schema.get("type") not in ("integer", "number") or schema.get("minimum", -1) < 0:
+        return ""
+    return "numeric" if schema["type"] == "integer" else "decimal"
+
+
+def value_of(schema: Mapping[str, Any], posted: list[Any]) -> Any:
+    """Convert what was typed to the type in the schema. If that is impossible, return the text: the service then
+    refuses it. Return `None` if nothing was typed."""
+    is_list = schema.get("type") == "array"
+    one = schema.get("items", {}) if is_list else schema
+    values = [value for each in posted if (value := as_meant(one, str(each))) != ""]
+    if not values:
+        return None
+    if schema.get("type") == "boolean":
+        return {_TRUE: True, _FALSE: False}.get(values[0], values[0])
+    return values if is_list else values[0]
+
+
+def as_posted(value: Any) -> Any:
+    if isinstance(value, bool):
+        return _TRUE if value else _FALSE
+    if isinstance(value, list):
+        return [str(part) for part in value]
+    return "" if value is None else str(value)
+
+
+def posted_values(values: list[Any]) -> list[str]:
+    return [str(as_posted(value)) for value in values]
+
+
+def shown_value(value: Any) -> str:
+    """Return an answer as text. This is for answers whose field is no longer in the form, so that no labels for its
+    choices are known."""
+    posted = as_posted(value)
+    return ", ".join(posted) if isinstance(posted, list) else str(posted)

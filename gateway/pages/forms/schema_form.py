@@ -1,0 +1,297 @@
+"""The form of a service item on a page: made from its JSON Schema and layout, read when it is posted, and shown again
+with its faults.
+
+The schema has the texts in three languages, in keywords of our own: `x-title`, `x-hint` and `x-labels`. `layout` is a
+list of sections, `{"title", "fields"}`. Only `cases` decides whether a form is valid.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import takewhile
+from typing import Any
+
+from contracts.errors import Fault
+from gateway.i18n import Catalogue
+from gateway.masking import mask, mask_name
+from gateway.pages.forms.conditional_fields import asked, needed_if, required
+from gateway.pages.forms.fields import Field, Section, made_of, value_of
+from gateway.pages.forms.plausibility import TOLD, doubts_in
+from gateway.problems import sentence
+
+ASKED = "_asked"
+"""The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can
+have this name."""
+
+
+@dataclass(frozen=True, slots=True)
+class FilledForm:
+    """A form of a service item with its answers, ready for a page. `content` has the answers in the types that the
+    services take. `other_faults` are faults that do not belong to a field of the page."""
+
+    sections: tuple[Section, ...]
+    content: dict[str, Any]
+    say: Catalogue
+    other_faults: tuple[str, ...] = ()
+
+    @classmethod
+    def empty(cls, item: dict[str, Any], say: Catalogue) -> FilledForm:
+        return cls.filled(item, {}, say).without_gaps()
+
+    @classmethod
+    def filled(cls, item: dict[str, Any], content: dict[str, Any], say: Catalogue) -> FilledForm:
+        form = item["form"]
+        shown, needed, conditional = asked(form, content), required(form, content), needed_if(form)
+        sections = tuple(
+            Section(
+                say.pick(part.get("title")),
+                tuple(
+                    made_of(
+                        item,
+                        name,
+                        content.get(name),
+                        say,
+                        is_asked=name in shown,
+                        is_required=name in needed,
+                        needed_if=conditional.get(name, {}),
+                    )
+                    for name in part["fields"]
+                ),
+            )
+            for part in item["layout"]
+        )
+        return cls(sections, content, say)._with_doubts(doubts_in(item, content, say))
+
+    @classmethod
+    def posted(cls, item: dict[str, Any], posted: Any, say: Catalogue, *, is_whole: bool = True) -> FilledForm:
+        """Return the form with the answers that were posted. `posted` has them as strings, and may have several for a
+        name.
+
+        A question can be hidden by the answer to another one. Its own answer is then left out. If only a part of the
+        form was posted (`is_whole` is false), nobody can tell which questions are hidden, so all answers stay.
+        """
+        properties = item["form"]["properties"]
+        read = {name: value_of(schema, posted.getlist(name)) for name, schema in properties.items()}
+        content = {name: value for name, value in read.items() if value is not None}
+        shown = asked(item["form"], content) if is_whole else properties.keys()
+        return cls.filled(item, {name: value for name, value in content.items() if name in shown}, say)
+
+    def page_of(self, numbers: Collection[int]) -> FilledForm:
+        """Return a form with only some of the sections. `numbers` begin with 1.
+
+        A question may depend on an answer that is on another page. This page cannot change that answer, so the question
+        is either always shown here or left out.
+        """
+        parts = [part for number, part in enumerate(self.sections, 1) if number in numbers]
+        here = {field.name for part in parts for field in part.fields}
+        elsewhere = {field.name: field for field in self._fields() if field.name not in here}
+        sections = [
+            replace(part, fields=tuple(on for field in part.fields if (on := _on_page(field, elsewhere))))
+            for part in parts
+        ]
+        return replace(self, sections=tuple(part for part in sections if part.fields), other_faults=())
+
+    def newly_asked(self, posted: Any) -> FilledForm | None:
+        """Return the form if the posted answers make more questions necessary, which the page did not have yet. These
+        are marked as new. Otherwise return `None`. Scripts show such questions at once, so this is for pages without
+        them."""
+        before = {*posted.getlist(ASKED), *self.content}
+        new = {each.name for each in self._fields() if each.show_if and each.is_asked} - before
+        if not new:
+            return None
+        return self._with_each(lambda field: replace(field, is_new=field.name in new))
+
+    def _fields(self) -> Iterator[Field]:
+        for section in self.sections:
+            yield from section.fields
+
+    @property
+    def new_fields(self) -> list[Field]:
+        return [each for each in self._fields() if each.is_new]
+
+    def _with_doubts(self, doubts: Mapping[str, tuple[str, str]]) -> FilledForm:
+        if not doubts:
+            return self
+        none = ("", "")
+        return self._with_each(
+            lambda field: replace(
+                field, doubt=doubts.get(field.name, none)[0], doubt_mark=doubts.get(field.name, none)[1]
+            )
+        )
+
+    def also_doubting(self, doubts: Mapping[str, tuple[str, str]]) -> FilledForm:
+        """Return the form with more doubts, which the answers alone do not show, in the form of `doubts_in`."""
+
+        def doubted(field: Field) -> Field:
+            if field.name not in doubts:
+                return field
+            doubt, mark = doubts[field.name]
+            return replace(field, doubt=f"{doubt} {field.doubt}".strip(), doubt_mark=f"{mark}{field.doubt_mark}")
+
+        return self._with_each(doubted) if doubts else self
+
+    def asking_about(self, posted: Any) -> FilledForm:
+        """Return the form with a warning, shown as a fault, at each odd answer that the posted page had not warned of
+        yet. Whoever posts the page again confirms these answers."""
+        told = {*posted.getlist(TOLD)}
+        return self._with_each(
+            lambda field: (
+                replace(field, fault=field.doubt)
+                if field.doubt and field.is_asked and not field.fault and field.doubt_mark not in told
+                else field
+            )
+        )
+
+    def with_faults(self, faults: list[Fault], documents: Mapping[str, str] | None = None) -> FilledForm:
+        """Return the form with a sentence for each fault, which the page shows at its field. `documents` has the names
+        of documents, by their codes, for faults about missing ones."""
+        at_fields = {_field_of(fault): fault for fault in reversed(faults)}
+        names = {field.name for section in self.sections for field in section.fields}
+        others = tuple(self._told(fault, documents or {}) for fault in faults if _field_of(fault) not in names)
+        form = self._with_each(lambda field: replace(field, fault=self._told_at(field, at_fields.get(field.name))))
+        return replace(form, other_faults=others)
+
+    def _told_at(self, field: Field, fault: Fault | None) -> str:
+        if fault is None:
+            return ""
+        if fault["rule"] == "pattern" and (right := field.example or field.hint):
+            return self.say("form.like", example=right)
+        return sentence(fault, self.say)
+
+    def _told(self, fault: Fault, documents: Mapping[str, str]) -> str:
+        name = documents.get(fault["pointer"].removeprefix("/documents/").removeprefix("/declarations/"))
+        said = sentence(fault, self.say)
+        return self.say("form.fault", label=name, fault=said) if name else said
+
+    def with_sources(self, sources: Mapping[str, str]) -> FilledForm:
+        """Return the form so that it says where known answers came from. `sources` has the source of each answer in
+        words, by the name of its field."""
+        return self._with_each(lambda field: replace(field, source=sources.get(field.name, "")))
+
+    def without_unasked(self) -> FilledForm:
+        """Return the form without the answers to questions that are hidden."""
+        return self._with_each(lambda field: field if field.is_asked else replace(field, value=""))
+
+    def without_early_days(self, item: Mapping[str, Any], hindrances: Sequence[Mapping[str, Any]]) -> FilledForm:
+        """Return the form without the faults of dates that only make it too early to apply. This is for items that
+        people can apply for some months after a date, such as the day of moving in. The page says from when they can
+        apply, and offers a reminder."""
+        waiting = {each["field"] for each in hindrances if each["reason"] == "too-early"}
+        days = {each["field"] for each in item.get("conditions", ()) if "months_ago" in each} & waiting
+        return self._with_each(lambda field: replace(field, fault="") if field.name in days else field)
+
+    def without_gaps(self) -> FilledForm:
+        """Return the form without the faults and doubts that say that an answer is missing."""
+        return self._with_each(
+            lambda field: field if field.has_answer else replace(field, fault="", doubt="", doubt_mark="")
+        )
+
+    def for_browser(self, autocomplete: Mapping[str, str] | None) -> FilledForm:
+        """Return the form so that browsers can fill in what they know about the person. `autocomplete` maps facts
+        (`x-known`) to values of the HTML attribute with this name. With `None`, browsers fill in nothing."""
+        if autocomplete is None:
+            return self._with_each(lambda field: replace(field, autocomplete="off"))
+        return self._with_each(lambda field: replace(field, autocomplete=autocomplete.get(field.known, "")))
+
+    def _with_each(self, changed: Callable[[Field], Field]) -> FilledForm:
+        sections = tuple(replace(part, fields=tuple(map(changed, part.fields))) for part in self.sections)
+        return replace(self, sections=sections)
+
+    def with_conflicts(self, conflicts: list[dict[str, Any]]) -> FilledForm:
+        """Return the form as it was typed. If an answer was also changed on another device, its field shows what is
+        saved there."""
+        told = {each["field"]: (each["stands"], self.say.word("channel", each["channel"])) for each in conflicts}
+        return self._with_each(lambda field: self._in_conflict(field, told.get(field.name)))
+
+    def _in_conflict(self, field: Field, told: tuple[Any, str] | None) -> Field:
+        if told is None:
+            return field
+        saved = field.shown(told[0]) or self.say("draft.nothing")
+        return replace(field, fault=self.say("draft.conflict-here", value=saved, channel=told[1]))
+
+    @property
+    def wrong_fields(self) -> list[Field]:
+        return [field for section in self.sections for field in section.fields if field.fault]
+
+    @property
+    def has_faults(self) -> bool:
+        return bool(self.wrong_fields or self.other_faults)
+
+    @property
+    def has_known(self) -> bool:
+        """Return whether any answer was filled in from data that the platform already had."""
+        return any(each.source for each in self.answered)
+
+    @property
+    def answered(self) -> list[Field]:
+        return [each for each in self._fields() if each.is_asked and each.has_answer]
+
+    def shown(self, *, masked: bool) -> list[tuple[str, list[tuple[str, str]]]]:
+        """Return the answers as text, for reading: for each section, pairs of a label and an answer. Questions without
+        an answer are left out.
+
+        `masked` hides most characters of ID numbers, phone numbers and email addresses. Staff who decide by them need
+        them in full.
+        """
+        sections = [
+            (
+                section.title,
+                [
+                    (each.label, self.answer(each, masked=masked))
+                    for each in section.fields
+                    if each.is_asked and each.has_answer
+                ],
+            )
+            for section in self.sections
+        ]
+        return [section for section in sections if section[1]]
+
+    def changed_from(self, saved: Mapping[str, Any]) -> list[tuple[str, str]]:
+        """Return the answers that differ from `saved` ones as text, in pairs of a label and an answer. A preset choice
+        that nobody has changed is left out."""
+        changed = [
+            each
+            for each in self.answered
+            if self.content.get(each.name) != saved.get(each.name) and (each.name in saved or each.value != each.preset)
+        ]
+        return [(each.label, self.answer(each, masked=False)) for each in changed]
+
+    def answer(self, field: Field, *, masked: bool) -> str:
+        if masked and field.is_identifier:
+            return mask(str(field.value))
+        return self.say.day(field.value) if field.input_type == "date" else field.shown(field.value)
+
+    def overseen(self, field: Field) -> str:
+        """Return an answer as text for a kiosk. Personal data in it is masked, and so are names, since other people may
+        see the screen."""
+        answer = self.answer(field, masked=True)
+        return mask_name(answer) if field.known == "name" else answer
+
+    def answered_before(self, name: str = "") -> Field | None:
+        """Return the last question before the question `name` that the person has answered themselves. The button
+        "back" of a kiosk leads to it. Without a `name`, search from the end of the form."""
+        before = takewhile(lambda field: field.name != name, self._fields())
+        own = [field for field in before if field.is_asked and field.has_answer and not field.source]
+        return own[-1] if own else None
+
+
+def _on_page(field: Field, elsewhere: Mapping[str, Field]) -> Field | None:
+    """Return the field for a page that has only a part of the form. Conditions that depend on answers of other pages
+    are removed. Return `None` if such an answer hides the field."""
+    for other in field.show_if.keys() & elsewhere.keys():
+        if not elsewhere[other].is_asked or elsewhere[other].value not in field.show_if[other]:
+            return None
+    # `is_required` follows from the answers on other pages. As long as one is missing, the page says what decides it
+    is_decided = any(name in elsewhere and elsewhere[name].has_answer for name in field.needed_if)
+    return replace(
+        field,
+        show_if={name: values for name, values in field.show_if.items() if name not in elsewhere},
+        needed_if={} if is_decided else field.needed_if,
+    )
+
+
+def _field_of(fault: Fault) -> str:
+    """Return the name of the form's field to which a fault belongs. Its pointer is, for example, `/form/full_name`."""
+    name = fault["pointer"].removeprefix("/form").removeprefix("/").partition("/")[0]
+    return name.replace("~1", "/").replace("~0", "~")

@@ -1,0 +1,1 @@
+"""The home page, service items and help."""

@@ -1,0 +1,28 @@
+"""The page at a kiosk after an application was sent. It says that it has arrived and what happens next, and offers the
+receipt."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from gateway.pages.cases import status_text
+from gateway.pages.cases.detail import papers_of
+from gateway.rpc_methods import cases
+from gateway.web.page import ThisPage
+
+router = APIRouter(prefix="/sent")
+
+
+@router.get("/{number:code}")
+async def show_sent(page: ThisPage, number: str) -> Response:
+    file = await page.call(cases.get_case_file, number)
+    papers = papers_of(page, file)
+    return page.render(
+        "kiosk/submitted.html",
+        case=file["case"],
+        item=file["item"],
+        stands=status_text.in_words(file, page.say),
+        lacking=[each for each in papers["documents"] if each["is_missing"] or each["may_follow"]],
+        **papers,
+    )

@@ -1,0 +1,25 @@
+"""The documents of a draft at a kiosk. People photograph them with their phone
+(`gateway.pages.documents.phone_upload`), and can remove pictures here."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from gateway.pages.filing.draft_context import address_of
+from gateway.rpc_methods import cases
+from gateway.web.page import ThisPage, text_in
+
+router = APIRouter(prefix="/drafts")
+
+
+@router.post("/{draft:code}/remove-document")
+async def remove_picture(page: ThisPage, draft: str) -> Response:
+    await page.call(cases.delete_attachment, text_in(await page.form(), "_remove")[:64])
+    return RedirectResponse(f"{address_of(page, draft)}/check#documents", 303)
+
+
+@router.get("/{draft:code}/remove-document")
+@router.get("/{draft:code}/documents")
+async def return_to_papers(page: ThisPage, draft: str) -> Response:
+    return RedirectResponse(f"{address_of(page, draft)}/check#documents", 303)

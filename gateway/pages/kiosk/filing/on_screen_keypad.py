@@ -1,0 +1,48 @@
+"""Finds out which of the keys on the screen a question needs. They have no letters: for free text, the kiosk has a
+keyboard."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from gateway.pages.forms.fields import Field
+
+_LONGEST: Final = 15
+_ID_NUMBER: Final = "id_number"
+
+
+@dataclass(frozen=True, slots=True)
+class Keys:
+    """The on-screen keys with which people answer a question. `kind` is one of the keyboards in `kiosk/parts.html`.
+
+    The answer is shown in groups, such as those of a phone number. `groups` has their lengths, and `between` is the
+    text between them.
+    """
+
+    kind: str
+    length: int
+    groups: str = ""
+    between: str = " "
+
+
+def keys_of(form: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -> Keys | None:
+    """Return the on-screen keys for a question. Return `None` if its answer is chosen from a list or needs letters.
+    `form` is the item's schema."""
+    schema = form["properties"][field.name]
+    if field.control != "text":
+        return None
+    match schema.get("format"):
+        case "date":
+            return Keys("digits", 8, "4 2 2", "-")
+        case "citizen-id":
+            return Keys("document", 18, "6 8 4")
+        case "identity-document":
+            # the numbers of other identity documents have letters
+            kind = schema.get("x-document")
+            is_card = kind is None or answers.get(kind, form["properties"][kind].get("default")) == _ID_NUMBER
+            return Keys("document", 18, "6 8 4") if is_card else None
+    if field.input_mode in ("numeric", "tel"):
+        return Keys("digits", min(field.max_length or _LONGEST, _LONGEST))
+    return None

@@ -1,0 +1,122 @@
+"""Printing at a kiosk: one touch prints a certificate, a decision or a receipt. The browser only gets pictures of the
+pages, so it never opens or keeps a file."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Collection
+from datetime import date, datetime
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ActionNotAllowed
+from gateway.certificates.download import SealMissing, print_out, print_receipt, why_unmade
+from gateway.certificates.texts import qr, script_of
+from gateway.pages.cases import status_text
+from gateway.pages.cases.progress_by_code import address_of, code_of
+from gateway.pages.documents.attachments import OPEN
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/print")
+
+MOST: Final = 20
+SECONDS: Final = 20
+"""How many seconds the page says that the paper is coming. Then the kiosk goes back to the list."""
+
+
+@router.get("")
+async def list_papers(page: ThisPage) -> Response:
+    certificates = await page.call(cases.list_certificates, None, MOST)
+    filed = await page.call(cases.list_cases, None, MOST)
+    certified = {each["case"] for each in certificates["items"]}
+    return page.render(
+        "kiosk/print.html",
+        certificates=[each for each in certificates["items"] if each["status"] == "valid"],
+        decisions=[each for each in filed["items"] if _has_decision_to_print(each, certified)],
+        receipts=[each for each in filed["items"] if each["status"] in OPEN],
+        fault="",
+    )
+
+
+def _has_decision_to_print(case: dict[str, Any], certified: Collection[str]) -> bool:
+    """Return whether the present result of the case is a decision and not a certificate. A refused case may have a
+    certificate, too: that of an earlier decision, before the case was reopened. `certified` has the numbers of cases
+    with any certificate."""
+    return case["decision"] == "refused" or (case["decision"] is not None and case["number"] not in certified)
+
+
+@router.post("/results/{number:code}")
+async def print_result(page: ThisPage, number: str) -> Response:
+    needs_seal = (await page.form()).get("despite") != "no-seal"
+    state, language = page.request.app.state, page.say.language
+    try:
+        printout = await print_out(
+            page.rpc, state.files.store, page.actor, number, language, state.settings.base_url, needs_seal=needs_seal
+        )
+    except SealMissing as missing:
+        return page.render("kiosk/no_seal.html", case=number, is_unprintable=missing.is_unprintable)
+    except ActionNotAllowed as error:
+        return page.render("kiosk/print.html", 409, certificates=[], decisions=[], receipts=[], fault=why_unmade(error))
+    return _printing(page, printout.sheets, is_in_other_language=printout.language != language)
+
+
+@router.post("/receipts/{number:code}")
+async def print_receipt_of(page: ThisPage, number: str) -> Response:
+    await page.form()
+    file = await page.call(cases.get_case_file, number)
+    return _printing(page, await print_receipt(_receipt(page, file)))
+
+
+def _receipt(page: Page, file: dict[str, Any]) -> dict[str, Any]:
+    """Return the texts and data of the receipt for a case, as the template `receipt.typ` needs them."""
+    say, case = page.say, file["case"]
+    code = code_of(page, case)
+    filed = datetime.fromisoformat(case["submitted_at"]).astimezone(page.request.app.state.zone).date()
+    return {
+        **script_of(say),
+        "title": say("kiosk-print.receipt"),
+        "issuer": status_text.department_of(file, say),
+        "day": {"year": filed.year, "month": filed.month, "day": filed.day},
+        "rows": _rows(page, case, code["progress_code"], filed),
+        "lines": [status_text.in_words(file, say), say("kiosk-print.follow", page=code["progress_page"])],
+        "qr": qr(address_of(page.request.app.state.settings.base_url, code["progress_code"])),
+        "qr-alt": say("progress.qr"),
+    }
+
+
+def _rows(page: Page, case: dict[str, Any], code: str | None, filed: date) -> list[list[str]]:
+    say = page.say
+    return [
+        [say("kiosk-print.item"), say.pick(case["item_name"])],
+        [say("progress.number"), case["number"]],
+        *([[say("progress.code"), code]] if code else []),
+        [say("kiosk-print.filed"), say.day(filed.isoformat())],
+    ]
+
+
+def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = False) -> Response:
+    """Answer with a page that prints these pictures as soon as it is loaded. The browser keeps nothing of the page
+    (`Cache-Control`), not even the pictures."""
+    return page.render(
+        "kiosk/sheets.html",
+        headers={"Cache-Control": "no-store", "Refresh": f"{SECONDS}; url={page.place.base}/print"},
+        sheets=list(map(_address, sheets)),
+        is_in_other_language=is_in_other_language,
+    )
+
+
+def _address(sheet: bytes) -> str:
+    """Return a picture as an address (`data:`). Documents that we make are PNGs, and pages of sealed ones JPEGs."""
+    kind = "jpeg" if sheet.startswith(b"\xff\xd8") else "png"
+    return f"data:image/{kind};base64,{b64encode(sheet).decode()}"
+
+
+@router.get("/results/{number:code}")
+@router.get("/receipts/{number:code}")
+async def return_to_list(page: ThisPage, number: str) -> Response:
+    """Redirect to the list of things to print. This address is only meant for posts. Browsers also open it with GET if
+    somebody reloads the page that prints. Because of the redirect, nothing is printed twice."""
+    return RedirectResponse(f"{page.place.base}/print", 303)

@@ -1,0 +1,92 @@
+"""Ends the session at a kiosk, with a button, or because nobody has touched a page for a while."""
+
+from __future__ import annotations
+
+import logging
+from typing import Final
+
+from fastapi import APIRouter, Request
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ServiceUnavailable
+from gateway.auth.sessions import KIOSK, OF_A_KIOSK
+from gateway.http.head_requests import is_head
+from gateway.problems import CROSS_SITE
+from gateway.rpc.calls import InternalError
+from gateway.web.csrf import is_from_another_site
+from gateway.web.error_handlers import answer
+from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FIRST_PAGE
+from gateway.web.kiosk_redirects import Next, page_at_kiosk
+from gateway.web.page import ThisPage
+
+log = logging.getLogger(__name__)
+
+router = APIRouter(prefix="/kiosk")
+
+COUNTS: Final = "onehall_kiosk_counts"
+"""The cookie that `kiosk.js` sets while it runs. It shows that the script itself measures how long nobody has touched
+the page."""
+
+
+def _is_counted(request: Request) -> bool:
+    """Return whether a script on the page measures how long nobody has touched it.
+
+    Without scripts, the header `Refresh` opens this module's address after some time, even if somebody has just touched
+    the page. So if the script measures the time, that request must have no effect. It then gets an answer without
+    content, which keeps the browser on its page, with what was typed there (RFC 9110, section 15.3.5).
+    """
+    return COUNTS in request.cookies
+
+
+@router.get("/here")
+async def stay(page: ThisPage) -> Response:
+    """Prolong the session of the person at the kiosk. The page's script calls this when somebody touches the page
+    without opening another one. Reading who is signed in is enough to prolong the session."""
+    _ = page.signed_in
+    return Response(status_code=204)
+
+
+@router.get("/idle")
+async def ask(page: ThisPage, next: Next = FIRST_PAGE) -> Response:  # noqa: A002
+    if _is_counted(page.request):
+        return Response(status_code=204)
+    if page.visitor is None:
+        return RedirectResponse(FIRST_PAGE, 303)
+    headers = {"Refresh": f"{ANSWER_SECONDS}; url=/kiosk/timeout"}
+    return page.render("kiosk/idle_timeout.html", headers=headers, seconds=ANSWER_SECONDS, back_to=page_at_kiosk(next))
+
+
+@router.get("/timeout")
+async def end_by_itself(request: Request) -> Response:
+    """End the session because nobody has touched the page for a while.
+
+    This only works from the kiosk's own pages, so a link on another site signs nobody out. If a script measures the
+    time, its request has the parameter `counted`, and requests without it have no effect.
+    """
+    if is_from_another_site(request, request.app.state.settings.base_url):
+        return answer(request, CROSS_SITE)
+    if _is_counted(request) and "counted" not in request.query_params:
+        return Response(status_code=204)
+    return RedirectResponse(FIRST_PAGE, 303) if is_head() else await end(request)
+
+
+@router.post("/end")
+async def end(request: Request) -> Response:
+    """End the session, and delete all data of this person from the kiosk's browser, including their language.
+
+    The gateway does not ask `identity` first who it is. So the browser forgets the session even while `identity` is
+    away.
+    """
+    state = request.app.state
+    response = RedirectResponse(FIRST_PAGE, 303, {"Clear-Site-Data": '"storage"'})
+    secret = state.cookies.read(request, KIOSK)
+    if secret:
+        try:
+            await state.web_sessions.end(secret)
+        except (ServiceUnavailable, InternalError):
+            log.warning(
+                "`identity` could not end a kiosk's session; the kiosk has forgotten it, and it expires by itself"
+            )
+    for name in OF_A_KIOSK:
+        state.cookies.delete(response, name)
+    return response

@@ -1,0 +1,119 @@
+"""Signing in at the kiosk with a phone number, the code that is sent there, and the end of one's ID number.
+
+An encrypted cookie keeps the sign-in while it waits for the code. Identity's answers do not show whether a number has
+an account.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
+from gateway.auth.sessions import KIOSK, KIOSK_CODE
+from gateway.masking import mask
+from gateway.rpc_methods import identity
+from gateway.web.kiosk_redirects import Next, page_at_kiosk, sign_in_for
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/kiosk/sign-in")
+
+SECONDS: Final = 600
+"""How many seconds `identity` waits for the end of the ID number after the code from the phone was right."""
+MAX_TYPED: Final = 100
+
+
+@router.get("")
+async def show_sign_in(page: ThisPage, next: Next = "") -> Response:  # noqa: A002
+    if page.visitor is not None:
+        return RedirectResponse(page_at_kiosk(next), 303)
+    return _form(page, page_at_kiosk(next))
+
+
+def _form(page: Page, onward: str, phone: str = "", fault: str = "", status: int = 200) -> Response:
+    return page.render("kiosk/sign_in.html", status, next=onward, typed_phone=phone, fault=fault)
+
+
+@router.post("")
+async def send_code(page: ThisPage) -> Response:
+    posted = await page.form()
+    onward, phone = page_at_kiosk(text_in(posted, "next")), text_in(posted, "phone")[:MAX_TYPED]
+    try:
+        challenge = await page.rpc.call(identity.begin_kiosk_sign_in, phone, page.say.language)
+    except InvalidInput:
+        return _form(page, onward, phone, page.say("kiosk.no-phone-number"), 422)
+    except TooManyAttempts as error:
+        minutes = -(-int(error.args[0]) // 60)
+        return _form(page, onward, phone, page.say("kiosk.too-many-codes", minutes=minutes), 429)
+    response = RedirectResponse("/kiosk/sign-in/code", 303)
+    _keep(page, response, {"challenge": challenge, "phone": mask(phone.replace(" ", "")), "next": onward})
+    return response
+
+
+@router.get("/code")
+async def show_code(page: ThisPage) -> Response:
+    waiting = _waiting(page)
+    return _code_form(page, waiting) if waiting else RedirectResponse(sign_in_for(""), 303)
+
+
+def _code_form(page: Page, waiting: dict[str, Any], fault_at: str = "", fault: str = "") -> Response:
+    return page.render(
+        "kiosk/code.html",
+        422 if fault else 200,
+        sent_to=waiting["phone"],
+        is_proved="pending" in waiting,
+        next=waiting["next"],
+        again=sign_in_for(waiting["next"]),
+        faults={"code": "", "secret": ""} | ({fault_at: fault} if fault else {}),
+        is_wrong=bool(fault),
+    )
+
+
+@router.post("/code")
+async def sign_in(page: ThisPage) -> Response:
+    waiting, posted = _waiting(page), await page.form()
+    if waiting is None:
+        return RedirectResponse(sign_in_for(""), 303)
+    code, end = (text_in(posted, name)[:MAX_TYPED] for name in ("code", "secret"))
+    previous = page.cookies.read(page.request, KIOSK)
+    try:
+        if "pending" in waiting:
+            answer = await page.rpc.call(identity.finish_kiosk_sign_in, waiting["pending"], end, previous)
+        else:
+            answer = await page.rpc.call(identity.answer_kiosk_sign_in, waiting["challenge"], code, end, previous)
+    except SignInRefused:
+        return _code_form(page, waiting, "code", page.say("kiosk.wrong-code"))
+    except SessionEnded:
+        return _begin_anew(page, waiting, "kiosk.begin-anew")
+    except TooManyAttempts:
+        return _begin_anew(page, waiting, "kiosk.too-many-wrong")
+    if "second_factor" in answer:
+        return _begin_anew(page, waiting, "kiosk.second-factor")
+    if "pending" in answer:
+        # the code was right and is used up, so ask only for the end of the ID number again
+        waiting |= {"pending": answer["pending"]}
+        response = _code_form(page, waiting, "secret", page.say("kiosk.wrong-end"))
+        _keep(page, response, waiting)
+        return response
+    response = RedirectResponse(waiting["next"], 303)
+    page.cookies.set(response, KIOSK, answer["session"])
+    page.cookies.delete(response, KIOSK_CODE)
+    return response
+
+
+def _begin_anew(page: Page, waiting: dict[str, Any], why: str) -> Response:
+    response = _form(page, waiting["next"], fault=page.say(why), status=422)
+    page.cookies.delete(response, KIOSK_CODE)
+    return response
+
+
+def _waiting(page: Page) -> dict[str, Any] | None:
+    waiting: dict[str, Any] | None = page.request.app.state.seal.open(page.cookies.read(page.request, KIOSK_CODE))
+    # other cookies are encrypted with the same key
+    return waiting if waiting and "challenge" in waiting else None
+
+
+def _keep(page: Page, response: Response, waiting: dict[str, Any]) -> None:
+    page.cookies.set(response, KIOSK_CODE, page.request.app.state.seal.close(waiting), SECONDS)

@@ -1,0 +1,109 @@
+"""Signing in at the kiosk with the phone's camera. People scan a QR code and allow the kiosk on their phone (RFC 8628),
+on the pages of `device`."""
+
+from __future__ import annotations
+
+import json
+from typing import Any, Final
+from urllib.parse import urlencode
+
+from fastapi import APIRouter
+from starlette.responses import RedirectResponse, Response
+
+from contracts.errors import ServiceUnavailable
+from gateway.auth.sessions import KIOSK, KIOSK_WAIT
+from gateway.pages.kiosk.start import name_of
+from gateway.rpc_methods import identity
+from gateway.web.kiosk_idle_timeout import FIRST_PAGE
+from gateway.web.kiosk_redirects import page_at_kiosk
+from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.qr_codes import drawn
+
+router = APIRouter(prefix="/kiosk")
+
+CLIENT: Final = "kiosk"
+SCOPE: Final = "openid cases offline_access"
+GRANT: Final = "urn:ietf:params:oauth:grant-type:device_code"
+SLOWER_SECONDS: Final = 5
+
+
+@router.post("/start")
+async def start_waiting(page: ThisPage) -> Response:
+    onward, name = page_at_kiosk(text_in(await page.form(), "next")), name_of(page)
+    asked = await _ask(page, "device_authorization", {"scope": SCOPE} | ({"device_name": name} if name else {}))
+    if asked is None or "user_code" not in asked:
+        raise ServiceUnavailable("identity")
+    response = RedirectResponse("/kiosk/wait", 303)
+    kept = {name: asked[name] for name in ("device_code", "user_code", "verification_uri", "interval")}
+    link = asked["verification_uri_complete"]
+    _keep_waiting(page, response, kept | {"link": link, "seconds": asked["expires_in"], "next": onward})
+    return response
+
+
+@router.get("/wait")
+async def wait(page: ThisPage) -> Response:
+    """Show the QR code while the kiosk waits for the phone, and sign the person in as soon as they have allowed it
+    there. The page reloads itself every few seconds, so it needs no scripts. Each time, the provider is asked for the
+    result."""
+    waiting = page.request.app.state.seal.open(page.cookies.read(page.request, KIOSK_WAIT))
+    if waiting is None:
+        return RedirectResponse(FIRST_PAGE, 303)
+    tokens = await _ask(page, "token", {"grant_type": GRANT, "device_code": waiting["device_code"]})
+    if tokens is not None and "access_token" in tokens:
+        return await _sign_in(page, tokens, waiting)
+    error = tokens.get("error") if tokens else None
+    if error == "slow_down":
+        waiting["interval"] += SLOWER_SECONDS
+    elif error not in (None, "authorization_pending"):
+        return _over(page, str(error), waiting)
+    response = page.render(
+        "kiosk/wait.html",
+        headers={"Refresh": f"{waiting['interval']}; url=/kiosk/wait"},
+        waiting=waiting,
+        qr=drawn(waiting["link"]),
+    )
+    if error == "slow_down":
+        _keep_waiting(page, response, waiting)
+    return response
+
+
+def _over(page: Page, error: str, waiting: dict[str, Any]) -> Response:
+    """Show a page that says that the sign-in has ended without success: it was denied, it has expired, or another tab
+    has already fetched its tokens."""
+    reason = "denied" if error == "access_denied" else "expired"
+    response = page.render("kiosk/session_ended.html", reason=reason, next=_onward(waiting))
+    page.cookies.delete(response, KIOSK_WAIT)
+    return response
+
+
+async def _sign_in(page: Page, tokens: dict[str, Any], waiting: dict[str, Any]) -> Response:
+    state = page.request.app.state
+    secret = await state.web_sessions.begin(CLIENT, tokens, page.cookies.read(page.request, KIOSK))
+    response = RedirectResponse(_onward(waiting), 303)
+    page.cookies.set(response, KIOSK, secret)
+    page.cookies.delete(response, KIOSK_WAIT)
+    return response
+
+
+def _onward(waiting: dict[str, Any]) -> str:
+    """Return the address of the page that the person chose before the sign-in. A cookie from before an upgrade does not
+    name one: then return the first page."""
+    return str(waiting.get("next", FIRST_PAGE))
+
+
+async def _ask(page: Page, endpoint: str, form: dict[str, str]) -> dict[str, Any] | None:
+    """Send a request to an endpoint of the OAuth provider as the client `kiosk`. Return its answer, or `None` if that
+    is not JSON."""
+    url = f"{page.request.app.state.settings.base_url}/oauth/{endpoint}"
+    headers = {"Content-Type": "application/x-www-form-urlencoded"}
+    body = urlencode(form | {"client_id": CLIENT})
+    answered = await page.rpc.call(identity.answer_protocol, endpoint, "POST", url, headers, body)
+    try:
+        said: dict[str, Any] = json.loads(answered["body"])
+    except ValueError:
+        return None
+    return said
+
+
+def _keep_waiting(page: Page, response: Response, waiting: dict[str, Any]) -> None:
+    page.cookies.set(response, KIOSK_WAIT, page.request.app.state.seal.close(waiting), waiting["seconds"])

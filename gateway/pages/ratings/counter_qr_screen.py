@@ -1,0 +1,33 @@
+"""A page with a QR code for the rating, which the clerk opens and turns to the citizen. It shows no data of the
+clerk."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from gateway.pages.ratings.rate_by_code import address_of
+from gateway.pages.ratings.rating_form import over
+from gateway.rpc_methods import cases
+from gateway.web.page import ThisPage
+from gateway.web.qr_codes import drawn
+
+router = APIRouter(prefix="/cases/{number:code}")
+
+SECONDS: Final = 120
+
+
+@router.get("/screen")
+async def show_screen(page: ThisPage, number: str) -> Response:
+    """Show a QR code, which the citizen scans in order to rate on their own phone. After a while, another page replaces
+    it, without scripts."""
+    case = await page.call(cases.get_case, number)
+    # whoever has brought a written authority must not rate in the place of the applicant
+    code = None if page.signed_in.actor.is_absent else case.get("progress_code")
+    if code is None:
+        return over(page, "rating.no-code", f"{page.place.base}/cases/{number}")
+    qr = drawn(address_of(page.request.app.state.settings.base_url, number, code))
+    headers = {"Refresh": f"{SECONDS}; url=/rate/over"}
+    return page.render("ratings/rating_screen.html", headers=headers, qr=qr, title=case["item_name"])

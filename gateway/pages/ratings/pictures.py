@@ -1,0 +1,88 @@
+"""Pictures in the forms of ratings and messages, and the address at which people see them."""
+
+from __future__ import annotations
+
+from typing import Any, Final, NamedTuple
+from uuid import UUID
+
+from fastapi import APIRouter
+from starlette.datastructures import FormData
+from starlette.responses import Response
+
+from contracts.actors import Actor
+from contracts.errors import Fault, InvalidInput, TooManyAttempts
+from gateway.files.download import show
+from gateway.files.multipart import FileForm
+from gateway.input_limits import MAX_PICTURES
+from gateway.problems import sentence
+from gateway.rpc_methods import rating
+from gateway.usecases import feedback_pictures
+from gateway.web import form_recovery
+from gateway.web.page import Page, ThisPage
+
+router = APIRouter(prefix="/pictures")
+
+ACCEPTED: Final = "image/*"
+KEPT: Final = "picture"
+"""The name of the field with the ids of pictures that were already uploaded. If a form is shown again after a fault,
+the browser does not send the files again, but it sends these ids."""
+
+
+class FormWithPictures(NamedTuple):
+    """A posted form, with the ids of its pictures. `fault` says in words what is wrong with a picture, and is empty if
+    all were accepted."""
+
+    fields: FormData
+    pictures: list[str]
+    fault: str
+
+
+async def read_form(page: Page, actor: Actor | None) -> FormWithPictures:
+    """Read a form that may contain pictures, and save the pictures. They only belong to a rating or message when that
+    is saved.
+
+    `actor` is the person who is signed in, or `None` for forms that need no sign-in.
+    """
+    if not page.request.headers.get("content-type", "").startswith("multipart/form-data"):
+        posted = await page.form()
+        return FormWithPictures(posted, _kept(posted), "")
+    form = FileForm(page.request)
+    has_file = await form.next_file()
+    page.take_for_its_opener(form.fields)
+    if actor is not None:
+        _ = page.signed_in
+    found, fault = _kept(form.fields), ""
+    while has_file:
+        # a browser sends an empty file if none was chosen. After a fault, read the rest: browsers only show the answer
+        # when they have sent everything
+        if form.file_name and not fault:
+            fault = await _take(page, form, actor, found)
+        has_file = await form.next_file()
+    if page.visitor is not None:
+        await form_recovery.discard(page.request, form.fields, page.visitor.actor)
+    return FormWithPictures(form.fields, found, fault)
+
+
+async def _take(page: Page, form: FileForm, actor: Actor | None, found: list[str]) -> str:
+    """Save the form's current picture, and add its id to `found`. If the picture is refused, return the reason in
+    words."""
+    if len(found) >= MAX_PICTURES:
+        return sentence(Fault(pointer="/pictures", rule="picture", value="too-many"), page.say)
+    try:
+        found.append(await feedback_pictures.take(page.rpc, page.request.app.state.files, form, actor))
+    except InvalidInput as error:
+        return sentence(error.faults[0], page.say)
+    except TooManyAttempts as error:
+        return page.say("picture.too-often", minutes=-(-int(error.args[0]) // 60))
+    return ""
+
+
+def _kept(posted: FormData) -> list[str]:
+    return [str(each) for each in posted.getlist(KEPT)][:MAX_PICTURES]
+
+
+@router.get("/{matter:code}/{picture:uuid}")
+async def show_picture(page: ThisPage, matter: str, picture: UUID) -> Response:
+    """Answer with a picture. Whoever may read the rating or message that it belongs to may also see the picture."""
+    found: dict[str, Any] = await page.call(rating.get_picture, matter, str(picture))
+    return await show(page.request.app.state.files.store, found, page.request, {})

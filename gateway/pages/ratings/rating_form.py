@@ -1,0 +1,183 @@
+"""The form of a rating: five faces, reasons, and what the rating is about. It is the same with and without signing
+in."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+from starlette.responses import Response
+
+from contracts.actors import Actor
+from contracts.encounters import CLOSING, is_encounter
+from contracts.errors import Fault
+from gateway.auth.channels import KIOSK_PLACE
+from gateway.auth.sessions import CLERK
+from gateway.input_limits import MAX_COMMENT, MAX_WINDOW
+from gateway.pages.ratings.pictures import ACCEPTED, read_form
+from gateway.problems import sentence
+from gateway.web.page import Page, text_in
+
+SCORES: Final = ("5", "4", "3", "2", "1")
+COMPLAINING, PRAISING = ("1", "2", "3"), ("3", "4", "5")
+"""The scores for which people can tick complaints as the reason, and those for which they can tick praise. With a score
+of 3, they can do both."""
+ABOUT: Final = ("service", "window", "hall", "platform")
+RATER, RATER_SECONDS = "onehall_rater", 400 * 24 * 3600
+"""The cookie with a random name for the browser, and how many seconds it is kept. It shows whether many ratings come
+from one browser, but not who rates."""
+
+_PLACES: Final = {"/score": "score-5", "/window": "window", "/comment": "comment", "/pictures": "pictures"}
+"""The form's field for each fault, by the pointer of the fault."""
+
+
+@dataclass(frozen=True, slots=True)
+class Typed:
+    """The contents of the form: what was typed into it, or an existing rating that its author wants to change."""
+
+    score: str = ""
+    comment: str = ""
+    complaints: tuple[str, ...] = ()
+    praise: tuple[str, ...] = ()
+    about: str = ABOUT[0]
+    window: str = ""
+    is_anonymous: bool = False
+    pictures: tuple[str, ...] = ()
+    picture_fault: str = ""
+    has_no_pictures: bool = False
+    """Whether the author wants to remove the pictures of their existing rating."""
+
+    @classmethod
+    async def sent(cls, page: Page, actor: Actor | None) -> tuple[Typed, FormData]:
+        """Read the posted form and save its pictures. `actor` is the person who is signed in, or `None` if the page
+        needs no sign-in."""
+        posted, found, fault = await read_form(page, actor)
+        typed = replace(cls.posted(posted), pictures=tuple(found), picture_fault=fault)
+        return replace(typed, has_no_pictures="no-pictures" in posted), posted
+
+    @classmethod
+    def posted(cls, posted: FormData) -> Typed:
+        complaints, praise = (tuple(map(str, posted.getlist(name))) for name in ("complaint", "praise"))
+        score, comment, window = (text_in(posted, name) for name in ("score", "comment", "window"))
+        about = text_in(posted, "about") or ABOUT[0]
+        return cls(score, comment, complaints, praise, about, window, "anonymous" in posted)
+
+    @classmethod
+    def of(cls, rating: Mapping[str, Any] | None) -> Typed:
+        """Return the form's contents for an existing rating. An anonymous rating is `None` here, because it is not
+        shown, not even to its author: then return an empty form."""
+        if rating is None:
+            return cls()
+        reasons, window = tuple(rating["reasons"]), rating["window"] or ""
+        return cls(str(rating["score"]), rating["comment"] or "", reasons, reasons, rating["about"], window)
+
+    @property
+    def fault(self) -> Fault | None:
+        """The first fault for which `rating` would refuse the contents, or `None` if there is none. Only faults are
+        checked that people can make on the page."""
+        if self.score not in SCORES:
+            return Fault(pointer="/score", rule="enum", value=None)
+        if len(self.comment) > MAX_COMMENT:
+            return Fault(pointer="/comment", rule="maxLength", value=MAX_COMMENT)
+        if self.about == "window" and len(self.window) > MAX_WINDOW:
+            return Fault(pointer="/window", rule="maxLength", value=MAX_WINDOW)
+        if self.about == "window" and self.window and self.is_anonymous:
+            return Fault(pointer="/window", rule="nameless", value=None)
+        return None
+
+    def said(self) -> dict[str, Any]:
+        """Return the rating in the format that the service `rating` takes.
+
+        Without scripts, the page always shows the window field and the reasons for all scores. Answers that do not fit
+        the chosen score or subject are left out.
+        """
+        complaints = self.complaints if self.score in COMPLAINING else ()
+        praise = self.praise if self.score in PRAISING else ()
+        return {
+            "score": int(self.score),
+            "comment": self.comment or None,
+            "reasons": [*complaints, *praise],
+            "about": self.about,
+            "window": (self.window or None) if self.about == "window" else None,
+            "is_anonymous": self.is_anonymous,
+            # without this member, a changed rating keeps its pictures
+            **({"pictures": list(self.pictures)} if self.pictures or self.has_no_pictures else {}),
+        }
+
+
+def shown_of(file: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the encounters of a case, taken from its data if the page has already read it (`cases.get_case_file`). The
+    result is the same as that of `cases.get_encounters`, without another call."""
+    case = file["case"]
+    facts = ("number", "item", "item_name", "department", "region", "kind", "applicant")
+    encounters = [
+        {name: entry.get(name) for name in ("sequence", "event", "at", "channel", "hall")}
+        for entry in file["history"]
+        if is_encounter(entry["event"], entry.get("details")) and not entry.get("is_undone")
+    ]
+    return {name: case[name] for name in facts} | {"is_by_code": False, "encounters": encounters}
+
+
+def closing_in(encounters: list[dict[str, Any]]) -> dict[str, Any] | None:
+    return next((encounter for encounter in encounters if encounter["event"] == CLOSING), None)
+
+
+def form_page(page: Page, typed: Typed, fault: Fault | None = None, **values: Any) -> Response:
+    """Answer with the page of the rating form. `values` has its `title`, the possible `reasons`, and the form's address
+    (`action`), its link `back` and its `hidden` fields."""
+    message, at = typed.picture_fault, "pictures" if typed.picture_fault else ""
+    if fault is not None:
+        at = _PLACES[fault["pointer"]]
+        message = page.say("rating.score-needed") if at == "score-5" else sentence(fault, page.say)
+    reasons = values.pop("reasons")
+    response = page.render(
+        "ratings/rating.html",
+        status=422 if message else 200,
+        scores=SCORES,
+        complaining=COMPLAINING,
+        accepted=ACCEPTED,
+        may_add_pictures=page.place is not KIOSK_PLACE,
+        praising=PRAISING,
+        abouts=ABOUT,
+        typed=typed,
+        complaints=reasons["1"],
+        praise=reasons["5"],
+        fault=message,
+        fault_at=at,
+        **values,
+    )
+    if page.place is not KIOSK_PLACE and page.cookies.read(page.request, RATER) is None:
+        page.cookies.set(response, RATER, secrets.token_urlsafe(16), RATER_SECONDS)
+    return response
+
+
+def origin_of(page: Page) -> dict[str, Any]:
+    """Return data about the browser from which somebody rates. By this, `rating` notices if one person rates in the
+    place of many others. The browser of a kiosk is left out, since many people use it."""
+    browser = None if page.place is KIOSK_PLACE else page.cookies.read(page.request, RATER)
+    is_clerks = page.cookies.read(page.request, CLERK) is not None
+    return {
+        "browser": browser,
+        "is_clerks": is_clerks or (page.visitor is not None and _is_clerk(page.visitor.actor)),
+    }
+
+
+def _is_clerk(actor: Actor) -> bool:
+    return actor.has_role("clerk")
+
+
+def thanks(page: Page, rating: Mapping[str, Any], back: str = "") -> Response:
+    """Answer with the page that thanks for a rating. After an anonymous one, the page shows the code with which its
+    author can read the department's answer. This is the only time that it is shown."""
+    headers = {"Cache-Control": "no-store"}
+    given = {"code": rating.get("code"), "answer_by": rating.get("answer_by"), "is_good": rating.get("score", 0) > 3}
+    given["held"] = rating.get("held")
+    return page.render("ratings/rating_given.html", headers=headers, back=back, over="", **given)
+
+
+def over(page: Page, key: str, back: str = "", status: int = 409) -> Response:
+    """Answer with a page that says why the person cannot rate here. `key` names the text."""
+    return page.render("ratings/rating_given.html", status, code=None, back=back, over=page.say(key))

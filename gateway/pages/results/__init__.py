@@ -1,0 +1,1 @@
+"""Results, certificates and their verification."""

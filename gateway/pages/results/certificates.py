@@ -1,0 +1,89 @@
+"""The visitor's certificates as cards, which can be shown to somebody who checks them, and renewed before they
+expire."""
+
+from __future__ import annotations
+
+import zlib
+from contextlib import suppress
+from functools import partial
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+from starlette.responses import RedirectResponse, Response
+
+from chassis.util import clock
+from contracts.errors import ActionNotAllowed, ItemNotOnline, ServiceError, TooManyDrafts
+from gateway.certificates.texts import granted_in_words
+from gateway.pages.filing.review import RENEWAL
+from gateway.rpc_methods import cases, identity
+from gateway.web.page import Page, ThisPage
+from gateway.web.qr_codes import drawn
+
+router = APIRouter(prefix="/certificates")
+
+A_PAGE = 20
+_TONES = 5
+_NOT_KEPT = {"Cache-Control": "no-store"}
+
+
+@router.get("")
+async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
+    """Show the visitor's own certificates, even while they act for somebody. The certificates of the other person are
+    on the pages of their cases."""
+    found = await page.call_as_oneself(cases.list_certificates, cursor, A_PAGE)
+    said_in = partial(granted_in_words, say=page.say)
+    return page.render(
+        "results/certificates.html", headers=_NOT_KEPT, found=found, cursor=cursor, tone_of=tone_of, said_in=said_in
+    )
+
+
+def tone_of(department: str) -> int:
+    """Return the number of the colour in `certificates.scss` with which a certificate is shown. All certificates of one
+    department have the same colour."""
+    return zlib.crc32(department.encode()) % _TONES + 1
+
+
+@router.get("/{number:code}")
+async def show_certificate(page: ThisPage, number: str) -> Response:
+    return await _show(page, number)
+
+
+async def _show(page: Page, number: str, status: int = 200, fault: str = "") -> Response:
+    found = await page.call_as_oneself(cases.get_certificate, number)
+    address = f"{page.request.app.state.settings.base_url}/verify/{found['code']}"
+    is_shown = found["code"] and found["status"] in ("valid", "expired")
+    qr = drawn(address) if is_shown else ""
+    now = clock.now().isoformat()
+    said = granted_in_words(found, page.say)
+    return page.render(
+        "results/certificate.html", status, headers=_NOT_KEPT, certificate=found, said=said, qr=qr, fault=fault, now=now
+    )
+
+
+@router.post("/{number:code}/renew")
+async def renew(page: ThisPage, number: str) -> Response:
+    """Begin a renewal, and redirect to the last page of its form, which is already filled in. Pressing the button twice
+    leads to the same draft."""
+    await page.form()
+    account = await page.call_as_oneself(identity.get_known_facts)
+    try:
+        begun = await page.call_as_oneself(cases.renew_certificate, number, account)
+    except ActionNotAllowed:
+        return await _show(page, number, 409, page.say("certificates.not-now"))
+    except ItemNotOnline:
+        return await _show(page, number, 409, page.say("certificates.not-online"))
+    except TooManyDrafts:
+        return await _show(page, number, 409, page.say("draft.too-many"))
+    for file in begun["files"]:
+        # if a file cannot be copied, the last page asks for it
+        with suppress(ServiceError):
+            await page.request.app.state.files.hand_in_again(file, {"draft": begun["draft"]}, page.signed_in.actor)
+    leads_to = f"cases/{begun['case']}" if begun["case"] else f"drafts/{begun['draft']}/check?{RENEWAL}=1"
+    return RedirectResponse(f"{page.place.base}/{leads_to}", 303)
+
+
+@router.get("/{number:code}/renew")
+async def return_to_certificate(page: ThisPage, number: str) -> Response:
+    """Redirect to the certificate. This address is only meant for posts. Browsers also open it with GET if somebody
+    reloads the page that answered a post, or reads that page in another language."""
+    return RedirectResponse(f"{page.place.base}/certificates/{number}", 303)

@@ -1,0 +1,52 @@
+"""The page on which people check whether a document is valid. Anybody who has its code can do this, and the QR code on
+it leads straight to the answer."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from contracts.errors import NotFound, TooManyAttempts
+from contracts.typed import LONGEST_COPY
+from gateway.certificates.texts import in_words
+from gateway.i18n import LANGUAGES
+from gateway.rpc_methods import cases
+from gateway.web.page import Page, ThisPage, text_in
+
+router = APIRouter(prefix="/verify")
+
+_NOT_KEPT = {"Cache-Control": "no-store"}
+
+
+@router.get("")
+async def show_form(page: ThisPage) -> Response:
+    return _form(page)
+
+
+@router.post("")
+async def take_code(page: ThisPage) -> Response:
+    code = text_in(await page.form(), "code")
+    return await _answer(page, code, posted={"code": code})
+
+
+@router.get("/{code}")
+async def open_link(page: ThisPage, code: str) -> Response:
+    return await _answer(page, code)
+
+
+async def _answer(page: Page, code: str, posted: dict[str, str] | None = None) -> Response:
+    try:
+        found = await page.rpc.call(cases.get_verification, code[:LONGEST_COPY])
+    except TooManyAttempts as error:
+        minutes = -(-int(error.args[0]) // 60)
+        return _form(page, 429, page.say("verify.too-many", minutes=minutes))
+    except NotFound:
+        return _form(page, 404, page.say("verify.unknown"))
+    said = in_words(found["fields"], page.say)
+    return page.render(
+        "results/verify.html", headers=_NOT_KEPT, result=found, said=said, names=LANGUAGES, posted=posted
+    )
+
+
+def _form(page: Page, status: int = 200, fault: str = "") -> Response:
+    return page.render("results/verify_form.html", status, headers=_NOT_KEPT, fault=fault)

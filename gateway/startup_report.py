@@ -1,0 +1,34 @@
+"""Tells `identity` that the gateway has started, so that it notes what is new since the last start
+(`chassis.db.change_log`)."""
+
+from __future__ import annotations
+
+import asyncio
+
+from chassis.config.settings_fingerprints import fingerprints
+from chassis.observability import statusz
+from contracts.actors import SYSTEM
+from contracts.errors import ServiceError
+from contracts.release import commit
+from gateway.rpc import Rpc
+from gateway.rpc.calls import InternalError
+from gateway.rpc_methods import identity
+from gateway.settings import GatewaySettings
+
+KEY = "ONEHALL_RPC_SECRET"
+FIRST_PAUSE, LONGEST_PAUSE = 1.0, 30.0
+
+
+async def note_start(rpc: Rpc) -> None:
+    """Tell `identity` that the gateway has started, and try again until it has noted this. It may start just after the
+    gateway. During an upgrade, an older `identity` does not know this call."""
+    said = (statusz.process(), commit(), fingerprints(GatewaySettings, KEY), KEY)
+    pause = FIRST_PAUSE
+    while True:
+        try:
+            await rpc.by(SYSTEM).call(identity.note_start, *said)
+        except (ServiceError, InternalError):
+            await asyncio.sleep(pause)
+            pause = min(pause * 2, LONGEST_PAUSE)
+        else:
+            return

@@ -1,0 +1,1 @@
+"""Use cases that span several services, shared by the API and the pages."""

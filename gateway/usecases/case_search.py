@@ -1,0 +1,44 @@
+"""Finds a person's cases by ID or phone number. `identity` finds the person, and `cases` returns what the caller may
+see."""
+
+from __future__ import annotations
+
+import uuid
+from typing import Any
+
+from contracts.actors import Actor
+from contracts.errors import InvalidInput
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases, identity
+
+
+async def find(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
+    """Find the cases of the person with this ID or phone number. Return `{"items", "is_whole"}`; `is_whole` says
+    whether these are all of them.
+
+    If nobody has the number, the calls and the answer are the same as for a person without cases. So the caller cannot
+    find out who has an account.
+    """
+    applicants = await rpc.by(actor).call(identity.find_applicants, number)
+    found: dict[str, Any] = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody())
+    return found
+
+
+async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
+    """Do the same as `find`, and also find cases for which a department's system or a partner has this number.
+
+    Raise `InvalidInput` if nothing is found, and the number cannot be that of a person.
+    """
+    wrong = None
+    try:
+        applicants = await rpc.by(actor).call(identity.find_applicants, number)
+    except InvalidInput as error:
+        applicants, wrong = [], error
+    found: dict[str, Any] = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody(), number)
+    if wrong is not None and not found["items"]:
+        raise wrong
+    return found
+
+
+def _nobody() -> list[str]:
+    return [str(uuid.uuid4())]

@@ -1,0 +1,81 @@
+"""Collects what a filing or a consent needs besides the typed answers, such as the applicant's confirmed data."""
+
+from __future__ import annotations
+
+import uuid
+from typing import Any
+
+from contracts import identity_documents
+from contracts.actors import Actor
+from contracts.errors import Fault, InvalidInput
+from gateway.i18n import CATALOGUES, Catalogue
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases, identity
+
+
+def new_key() -> str:
+    """Return an idempotency key for a request without one, so that the gateway can repeat its own call if the broker
+    fails. The key is not a UUID, because `cases` would look for a draft with that id."""
+    return f"own-{uuid.uuid4().hex}"
+
+
+async def id_number_of(rpc: Rpc, actor: Actor) -> str | None:
+    """Return the confirmed ID number of the person for whom the call is made. Registers search by this number, so that
+    they only find the person's own documents."""
+    number: str | None = await rpc.by(actor).call(identity.get_id_number)
+    return number
+
+
+async def account_of(rpc: Rpc, actor: Actor) -> dict[str, Any] | None:
+    """Return what `identity` has confirmed about the person for whom the call is made. Return `None` for a program,
+    which has no account.
+
+    This is sent to `cases` with every form that is filed or corrected, and `cases` notes which answers differ from it.
+    It is only for `cases`: no page shows it like this.
+    """
+    account: dict[str, Any] | None = await rpc.by(actor).call(identity.get_known_facts)
+    return account
+
+
+async def filing_options(rpc: Rpc, actor: Actor, **said: Any) -> dict[str, Any]:
+    """Return the options for filing a case: those in `said`, and the applicant's account. Registers find documents by
+    the confirmed ID number in the account."""
+    return said | {"account": await account_of(rpc, actor)}
+
+
+async def file_for(
+    rpc: Rpc, actor: Actor, person: tuple[str, str], item: str, form: dict[str, Any], said: dict[str, Any]
+) -> dict[str, Any]:
+    """File a case as a partner. `person` are the number of the applicant's identity document and their name, and `said`
+    has the partner's `reference` and the other parts of the filing.
+
+    `cases` checks the agreement and the application first. Only then is the person looked up, or an account opened.
+    """
+    document = identity_documents.recognized(person[0])
+    number = document[1] if document else None
+    before: dict[str, Any] | None = await rpc.by(actor).call(
+        cases.get_partner_filing, item, form, document_number=number, **said
+    )
+    if before is not None:
+        if not await rpc.by(actor).call(identity.get_applicant_match, *person, before["applicant"]):
+            raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
+        return before
+    identified = await rpc.by(actor).call(identity.identify_for_partner, *person)
+    known = {"applicant": identified["subject"], "account": identified["account"]}
+    filed: dict[str, Any] = await rpc.by(actor).call(cases.submit_for_applicant, item, form, **said, **known)
+    return filed
+
+
+def why_unused(reason: str, say: Catalogue) -> str:
+    """Return a text for the applicant that explains why the platform cannot use a consent, and what they can do
+    instead. For a reason that this release does not know, the text is a general one."""
+    return say(key if (key := f"unused-consent.{reason}") in say else "unused-consent.other")
+
+
+def in_words(filed: dict[str, Any]) -> dict[str, Any]:
+    """Return the answer of `cases` to a filing. For each consent that cannot be used, add a text in all languages that
+    explains why."""
+    if unused := filed.get("unused_consents"):
+        for each in unused:
+            each["detail"] = {language: why_unused(each["reason"], say) for language, say in CATALOGUES.items()}
+    return filed

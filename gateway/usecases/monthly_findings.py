@@ -1,0 +1,142 @@
+"""Chooses what a head of department reads on the first day of a month: the problems (findings) that affect most people.
+Each finding has a count, the values for its texts, a link to its evidence, and a link to what can be changed.
+
+`cases` finds slow steps, documents that cause trouble, needless visits to the counter, and searches without a result.
+`rating` finds what many people say.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Final, NamedTuple
+from urllib.parse import urlencode
+
+from gateway.i18n import Catalogue
+
+SHOWN: Final = 3
+FEWEST: Final = 10
+"""What hits fewer people than these is no finding."""
+
+DESCRIPTION: Final = "mend.change-item"
+"""The text of the link to what applicants read about a service, so that somebody can write it more clearly."""
+
+Found = Mapping[str, Any]
+
+
+class Change(NamedTuple):
+    """A link to a page that helps to fix a finding: the key of the link's text, and its address."""
+
+    text: str
+    address: str
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """A finding as the page shows it. `kind` names its texts. The texts about it may use everything in `facts`.
+
+    `evidence` is the address of the cases or texts behind it. It may be empty.
+    """
+
+    kind: str
+    people: int
+    month_before: int | None
+    year_before: int | None
+    facts: Mapping[str, str]
+    evidence: str = ""
+    change: Change | None = None
+    changed: Mapping[str, Any] | None = None
+    sentences: Sequence[str] = ()
+
+    @property
+    def subject(self) -> str:
+        """What the finding is about. The page shows one finding for each subject. All visits to the counter are one
+        subject: they occur for every service, and would otherwise hide worse problems. A topic that people raise both
+        in ratings and in messages is one subject, too."""
+        return self.facts.get("said") or (self.kind if self.kind == "counter" else self.evidence)
+
+    @property
+    def unit(self) -> str:
+        """What is counted: `cases`, `people` or `searches`."""
+        return "people" if self.kind.startswith("said-") else "searches" if self.kind == "search" else "cases"
+
+
+def list_findings(found: Found, said: Found | None, say: Catalogue, *, may_read: bool) -> list[Finding]:
+    """Return all findings, those that affect most people first. `said` is the answer of `rating`, or None. `may_read`
+    says whether the reader may open what people have written."""
+    whose = {name: found[name] for name in ("department", "region") if found.get(name)}
+    every = [_of_cases(each, whose, say, is_own=may_read) for each in found["findings"]]
+    every += [_of_search(each) for each in found["searches"]]
+    every += _of_texts(said, say, may_read=may_read) if said else ()
+    # a newer release of a service may find what this gateway has no words for
+    known = (each for each in every if each.people >= FEWEST and f"finding.{each.kind}" in say)
+    return sorted(known, key=lambda each: -each.people)
+
+
+def chosen(findings: Sequence[Finding]) -> list[Finding]:
+    """Return the first findings, one for each subject."""
+    subjects: dict[str, Finding] = {}
+    for each in findings:
+        subjects.setdefault(each.subject, each)
+    return list(subjects.values())[:SHOWN]
+
+
+def _of_cases(found: Found, whose: Mapping[str, str], say: Catalogue, *, is_own: bool) -> Finding:
+    """Return a `Finding` for something that `cases` has found. `whose` are filters for a list of cases: the department
+    and the region whose cases were counted."""
+    # operators only download lists of cases, and these have all departments
+    listed, of = ("/cases", {}) if is_own else ("/cases/export", whose)
+    kind = {"slow": f"slow-{found.get('awaited')}", "document": found.get("why")}.get(found["kind"], found["kind"])
+    facts = {name: say.pick(found.get(f"{name}_name")) for name in ("item", "step", "document")}
+    facts |= {"days": str(found.get("days")), "allowed": str(found.get("allowed_days"))}
+    return Finding(
+        kind=str(kind),
+        people=found["count"],
+        month_before=found["month_before"],
+        year_before=found["year_before"],
+        facts=facts | {"whom": say.word("department", found.get("whom"))},
+        evidence=f"{listed}?{urlencode({'found': found['found'], **of})}",
+        change=_change(str(kind), found, whose if is_own else None),
+        changed=found.get("changed"),
+    )
+
+
+def _change(kind: str, found: Found, whose: Mapping[str, str] | None) -> Change | None:
+    """Return a link that helps to fix a finding about cases, or None. `whose` is None for operators, who neither assign
+    work nor call other departments."""
+    if kind == "only-seen":
+        # the applicants did as they should, so no other description helps
+        return None
+    if kind not in ("slow-staff", "slow-department", "slow-register"):
+        return Change(DESCRIPTION, f"/items/{found['item']}{'#documents' if found['kind'] == 'document' else ''}")
+    if whose is None:
+        return None
+    if kind == "slow-staff":
+        return Change("mend.change-work", "/work#colleagues")
+    # a register has no cases: those that wait for it are still in the department
+    handler = found["whom"] if kind == "slow-department" else whose["department"]
+    # a head who also works at a counter would see the cases of all departments
+    waiting = {"handler": handler, "item": found["item"], "status": "open", "sort": "limit", **whose}
+    return Change("mend.change-waiting", f"/cases?{urlencode(waiting)}")
+
+
+def _of_search(found: Found) -> Finding:
+    address = f"/?{urlencode({'q': found['words']})}"
+    return Finding(
+        "search", found["count"], found["month_before"], found["year_before"], {"words": found["words"]}, address
+    )
+
+
+def _of_texts(said: Found, say: Catalogue, *, may_read: bool) -> Iterator[Finding]:
+    for group in said["groups"]:
+        reason = group.get("reason")
+        yield Finding(
+            kind=f"said-{group['about']}",
+            # too small a number is hidden from operators
+            people=group["people"] or 0,
+            month_before=group["month_before"],
+            year_before=group["year_before"],
+            facts={"said": say.word("reason", reason) if reason else say.pick(group["word"])},
+            evidence=f"/work/said?{urlencode({'group': group['group'], 'month': said['month']})}" if may_read else "",
+            sentences=tuple(group.get("sentences") or ()) if may_read else (),
+        )

@@ -1,0 +1,63 @@
+"""Gathers all data that the platform has about a person from every service, for a file that they can download."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from typing import Any, Final
+
+from gateway.rpc.calls import Calls
+from gateway.rpc_methods import cases, identity, notify, rating
+
+A_PAGE: Final = 100
+MOST_PAGES: Final = 20
+"""How many pages of each list the file contains at most, so that the memory of a browser and of the gateway can hold
+the file."""
+
+
+async def gather(calls: Calls) -> dict[str, Any]:
+    """Return all data that the platform has about the person. If one service fails, raise its error: half a file would
+    look like a whole one.
+
+    `cases`, `messages`, `certificates` and `written_messages` each have `next`: the cursor with which the API returns
+    the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those to
+    departments.
+
+    Each page of the list of cases takes two calls of services. That makes 104 calls for the largest file, and nine for
+    nearly everybody.
+    """
+    # this call comes first: it checks whether the caller may have the data, and adds an entry to the access log
+    known: dict[str, Any] = await calls.call(identity.get_personal_data)
+    filed, waiting, drafts, declined, messages, preferences, certificates, written = await asyncio.gather(
+        _pages(lambda cursor: _cases(calls, cursor)),
+        calls.call(cases.list_own_waiting),
+        calls.call(cases.list_own_drafts),
+        calls.call(cases.list_declined_offers),
+        _pages(lambda cursor: calls.call(notify.list_inbox, cursor, A_PAGE)),
+        calls.call(notify.get_preferences),
+        _pages(lambda cursor: calls.call(cases.list_certificates, cursor, A_PAGE)),
+        _pages(lambda cursor: calls.call(rating.list_written, cursor, A_PAGE)),
+    )
+    told = {"drafts": drafts, "messages": messages, "preferences": preferences, "certificates": certificates}
+    others = {"waiting_parts": waiting, "written_messages": written, "declined_offers": declined}
+    return known | {"cases": filed} | others | told
+
+
+async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:
+    """Return one page of the person's list of cases. Each case has its rating."""
+    found: dict[str, Any] = await calls.call(cases.list_own_cases, cursor, A_PAGE)
+    numbers = [case["number"] for case in found["items"]]
+    ratings = await calls.call(rating.list_own_ratings, numbers) if numbers else {}
+    return found | {"items": [case | {"rating": ratings.get(case["number"])} for case in found["items"]]}
+
+
+async def _pages(load: Callable[[str | None], Awaitable[dict[str, Any]]]) -> dict[str, Any]:
+    items: list[Any] = []
+    cursor: str | None = None
+    for _ in range(MOST_PAGES):
+        found = await load(cursor)
+        items += found["items"]
+        cursor = found["next"]
+        if cursor is None:
+            break
+    return {"items": items, "next": cursor}

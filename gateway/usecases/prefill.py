@@ -1,0 +1,59 @@
+"""Fills in the form of an item with what the platform knows about a person, so that nobody is asked for it again.
+
+This takes two calls. `identity` says what the account has confirmed. `cases` adds certificates and earlier cases, and
+decides what of all this the form may show to whom.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from contracts.actors import Actor
+from gateway.auth.channels import VISIT_PLACE
+from gateway.rpc.client import Rpc
+from gateway.rpc_methods import cases
+from gateway.usecases.filing import account_of
+from gateway.web.page import Page
+
+
+@dataclass(frozen=True, slots=True)
+class KnownAnswers:
+    """What the platform knows about a person, as answers in a form. `answers` has them by the names of the form's
+    fields. `sources` says for each field where its answer came from: `account`, `register`, `certificate` or `case`."""
+
+    answers: dict[str, Any]
+    sources: dict[str, str]
+
+
+async def known_answers(rpc: Rpc, actor: Actor, item: str) -> KnownAnswers:
+    """Return what the platform knows about the person for whom `actor` makes the call, as answers for the form of an
+    item."""
+    account = await account_of(rpc, actor)
+    return KnownAnswers(**await rpc.by(actor).call(cases.get_known_answers, item, account))
+
+
+async def begin_filled(
+    rpc: Rpc, actor: Actor, draft: str, item: str, form: dict[str, Any], **save: str
+) -> dict[str, Any]:
+    """Begin a draft with everything that the platform knows about the person, and return the draft. If `form` has
+    another answer for a field, that one is used. `save` may have the id of this save."""
+    account = await account_of(rpc, actor)
+    begun: dict[str, Any] = await rpc.by(actor).call(cases.begin_draft, draft, item, account, form, **save)
+    return begun
+
+
+async def begin_draft(page: Page, item: str, key: str, answers: dict[str, Any] | None = None) -> str:
+    """Begin a draft for a page, and return its id. The id is `key`, so a button that is pressed twice begins only one
+    draft.
+
+    `answers` are answers that the person gave before the form was opened.
+    """
+    _ = page.signed_in
+    draft: str = (await begin_filled(page.rpc, page.actor, key, item, answers or {}))["id"]
+    return draft
+
+
+def source_of(page: Page, source: str) -> str:
+    """Return a text that says where an answer comes from, such as "your account". A clerk reads "their account"."""
+    return page.say.word("answer-source-theirs" if page.place is VISIT_PLACE else "answer-source", source)

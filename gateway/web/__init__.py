@@ -1,0 +1,1 @@
+"""The page framework: `Page`, templates, middleware, CSRF protection, error handlers and form recovery."""

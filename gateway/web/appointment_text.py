@@ -1,0 +1,63 @@
+"""The appointment for which a case is suspended, in words: a site visit, a hearing or the like. The history of the case
+has what the office has written about it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from gateway.i18n import Catalogue
+
+SUSPENDED: Final = "case.suspended"
+
+
+@dataclass(frozen=True, slots=True)
+class Appointed:
+    """An appointment. `lines` say when and where it is, and who comes. `note` is what else the office has written."""
+
+    kind: str
+    lines: list[str]
+    note: str
+
+
+def appointment_of(file: dict[str, Any], say: Catalogue) -> Appointed | None:
+    """Return the appointment of a suspended case, or `None` if it has none."""
+    case = file["case"]
+    if case["status"] != "suspended" or not case.get("appointment_on"):
+        return None
+    entry: dict[str, Any] = next((each for each in reversed(file["history"]) if each["event"] == SUSPENDED), {})
+    details = entry.get("details") or {}
+    appointment = details.get("appointment") or {"on": case["appointment_on"]}
+    kind = say(f"appointment.kind-{details.get('reason', 'inspection')}")
+    return Appointed(kind, _lines(appointment, say), entry.get("note") or "")
+
+
+def _lines(appointment: dict[str, str], say: Catalogue) -> list[str]:
+    day, time = say.last_day(appointment["on"]), appointment.get("time")
+    said = {
+        "day": say("appointment.day-and-time", day=day, time=time) if time else day,
+        "place": appointment.get("place"),
+        "who": appointment.get("who"),
+    }
+    return [say(f"appointment.its-{name}", said=words) for name, words in said.items() if words]
+
+
+def in_one_line(appointment: dict[str, str], say: Catalogue) -> str:
+    """Return an appointment as one line of text, for the history of a case."""
+    return " · ".join(_lines(appointment, say))
+
+
+def event_of(entry: dict[str, Any]) -> str:
+    """Return the name by which pages call an entry of the history. The event `case.suspended` also says that there is
+    an appointment, and whether it was moved or called off."""
+    details = entry.get("details") or {}
+    if entry["event"] != SUSPENDED or not {"appointment", "called_off"} & details.keys():
+        return str(entry["event"])
+    if "appointment" not in details:
+        return "case.appointment-off"
+    return "case.appointment-moved" if "called_off" in details else "case.appointment-made"
+
+
+def may_arrange(file: dict[str, Any]) -> bool:
+    """Return whether the reader can make an appointment with the applicant, or change it."""
+    return "suspend" in file["actions"] or (file["case"]["status"] == "suspended" and "resume" in file["actions"])

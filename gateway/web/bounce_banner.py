@@ -1,0 +1,30 @@
+"""Tells people once in each session that emails do not reach them. The session already has this information, so no page
+makes a call for it."""
+
+from __future__ import annotations
+
+import hashlib
+
+from starlette.requests import Request
+from starlette.responses import Response
+
+from gateway.auth.channels import Place
+from gateway.auth.sessions import TOLD, Cookies, Visitor
+
+
+def mail_to_check(cookies: Cookies, request: Request, place: Place, visitor: Visitor | None) -> str | None:
+    """Return the visitor's email address, masked, if messages to it come back and they have not been told in this
+    session. Otherwise return `None`. At a kiosk or a counter it is always `None`, since somebody else might read it."""
+    if visitor is None or visitor.unreachable is None or not place.is_own_device:
+        return None
+    return None if cookies.read(request, TOLD) == _session(visitor) else visitor.unreachable
+
+
+def note_told(cookies: Cookies, response: Response, visitor: Visitor) -> None:
+    cookies.set(response, TOLD, _session(visitor))
+
+
+def _session(visitor: Visitor) -> str:
+    """Return a hash of the session. The cookie that says that the person was told contains it, because this cookie
+    outlives the session."""
+    return hashlib.sha256(visitor.secret.encode()).hexdigest()[:16]

@@ -1,0 +1,162 @@
+"""Ignores the second click of a double click if it hits a button on the next page.
+
+Nobody can have read that page yet, and its button does something else. So a page that follows a click has a hidden
+field in each form, with the earliest time at which somebody can have seen it. With scripts, the browser itself measures
+how long the page is visible, and then removes the field (`first-moment.js`). Programs do not click twice by mistake, so
+they may post at once.
+"""
+
+from __future__ import annotations
+
+import re
+from html import escape
+from typing import Final
+
+from fastapi import Request
+from starlette.datastructures import FormData, Headers, MutableHeaders
+from starlette.responses import Response
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from chassis.util import clock
+from gateway.auth.channels import HALL_PLACE, place_of
+from gateway.auth.sessions import ACTED, Cookies
+from gateway.i18n import Catalogue
+from gateway.web.form_recovery import POST_FORM, SEEN_AT
+from gateway.web.templates import kept
+
+MOMENT: Final = 1.0
+"""How many seconds a page must be visible before its buttons work. Double clicks on our pages took up to a second."""
+
+_LONGEST_WAY: Final = 3.0
+"""The longest time in seconds that a page and a press may be on their way. It limits what a wrong clock can do."""
+
+_ACTED_SECONDS: Final = 10
+
+TO_SIGN_IN: Final = ("/login", "/oauth/", "/hall/login")
+"""The beginnings of addresses of the sign-in. Whoever is redirected there types a password next, or gets the page that
+they have asked for."""
+
+_QUICK: Final = ("/login", "/oauth/", "/device", "/register", "/recover")
+"""The beginnings of addresses whose pages take a press at once. They belong to signing in."""
+
+_QUESTIONS: Final = ("shared/confirm_page.html", "shared/refusal.html", "shared/originals.html")
+"""The templates of pages that ask whether somebody is sure, after a press that has changed nothing yet."""
+
+_ANSWERS: Final = frozenset({"sure", "seen"})
+"""The names of the fields that answer such a question."""
+
+_ASKED: Final = "asked"
+_MAIN: Final = re.compile(r"<main\b.*</main>", re.DOTALL)
+
+
+class PressedUnseen(Exception):
+    """A button was pressed on a page that nobody can have looked at yet. Nothing was done."""
+
+
+class NoteActs:
+    """Middleware that saves the time in a cookie when a posted form redirects to another page. From the cookie, that
+    page knows that it follows a click, and how long a round trip between gateway and browser takes."""
+
+    def __init__(self, app: ASGIApp, cookies: Cookies) -> None:
+        self._app = app
+        self._cookies = cookies
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http" or scope["method"] != "POST" or not _is_press(scope):
+            await self._app(scope, receive, send)
+            return
+
+        async def send_noting(message: Message) -> None:
+            if message["type"] == "http.response.start" and message["status"] in (303, 307):
+                headers = MutableHeaders(scope=message)
+                if not headers["location"].startswith(TO_SIGN_IN):
+                    noted = Response()
+                    self._cookies.set(noted, ACTED, f"{clock.timestamp():.3f}", _ACTED_SECONDS)
+                    headers.append("set-cookie", noted.headers["set-cookie"])
+            await send(message)
+
+        await self._app(scope, receive, send_noting)
+
+
+def _is_press(scope: Scope) -> bool:
+    # at the first page of the counter, a card reader has typed and pressed Enter
+    return _is_of_browser(Headers(scope=scope)) and place_of(scope["path"]) is not HALL_PLACE
+
+
+def _is_of_browser(headers: Headers) -> bool:
+    """Return whether the request comes from a browser, where somebody has pressed a button. The `User-Agent` of every
+    browser begins with `Mozilla/`, and programs send their own names."""
+    return headers.get("user-agent", "").startswith("Mozilla/")
+
+
+def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> str:
+    """Return the value of the hidden field `SEEN_AT` for this page, or an empty text if its buttons work at once.
+
+    The value is the earliest time at which somebody can see the page. If the page asks for a confirmation, the word
+    `asked` follows.
+    """
+    path, acted = request.url.path, cookies.read(request, ACTED)
+    if path.startswith(_QUICK) or place_of(path) is HALL_PLACE or not _is_of_browser(request.headers):
+        # also at the counter's first page: a card reader types at once, and presses Enter
+        return ""
+    if request.method == "POST":
+        if template in _QUESTIONS and (status != 422 or template == "shared/originals.html"):
+            return f"{clock.timestamp():.3f} {_ASKED}"
+        # the same press on a form with faults shows the same faults again
+        return "" if status == 422 else f"{clock.timestamp():.3f}"
+    if acted is None:
+        return ""
+    return f"{clock.timestamp() + _way_since(acted):.3f}"
+
+
+def _way_since(acted: str) -> float:
+    """Estimate how many seconds the page and the next click on it will spend in the network. The estimate is the time
+    that the redirect to this page has taken."""
+    return min(max(clock.timestamp() - _time_in(acted), 0.0), _LONGEST_WAY)
+
+
+def _time_in(text: str) -> float:
+    return float(text) if re.fullmatch(r"\d{1,12}\.\d{3}", text) else 0.0
+
+
+def marked(html: str, seen: str, say: Catalogue) -> str:
+    """Add the hidden field `SEEN_AT` to each form of a page, and the script that measures how long the page is visible.
+    If `seen` is empty, return the page unchanged.
+
+    Forms outside the main content, such as the one for signing out, are on every page. So they get no field, and work
+    at once.
+    """
+    if not seen:
+        return html
+    field = f'<input type="hidden" name="{SEEN_AT}" value="{seen}">'
+    html = _MAIN.sub(lambda main: POST_FORM.sub(lambda form: form[0] + field, main[0]), html, count=1)
+    words = f'data-said="{escape(say("unseen.detail"))}" data-moment="{MOMENT * 1000:.0f}"'
+    return html.replace("</head>", f'<script src="{kept("first-moment.js")}" defer {words}></script>\n</head>', 1)
+
+
+def require_seen(request: Request, posted: FormData) -> None:
+    """Raise `PressedUnseen` if nobody can have looked at the page of a posted form before they pressed its button.
+
+    Nothing is raised for the answer to a request for confirmation: `without_unread_answer` removes this answer, and the
+    question is asked again.
+    """
+    if _is_unseen(request, posted) and not _is_of_question(posted):
+        raise PressedUnseen
+
+
+def without_unread_answer(request: Request, posted: FormData) -> FormData:
+    """Return the posted form without the answer to a question that nobody can have read yet. If there is none, return
+    the same form."""
+    if not (_is_of_question(posted) and _is_unseen(request, posted)):
+        return posted
+    return FormData([pair for pair in posted.multi_items() if pair[0] not in _ANSWERS])
+
+
+def _is_unseen(request: Request, posted: FormData) -> bool:
+    since = clock.timestamp() - _time_in(str(posted.get(SEEN_AT, "")).partition(" ")[0])
+    # the clocks of two gateways may differ a little. If they differ by more than any way takes, ignore them
+    return -2 * _LONGEST_WAY < since < MOMENT and _is_of_browser(request.headers)
+
+
+def _is_of_question(posted: FormData) -> bool:
+    return str(posted.get(SEEN_AT, "")).endswith(_ASKED)

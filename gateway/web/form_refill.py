@@ -1,0 +1,237 @@
+"""Fills in a form again as somebody had typed it. This works on any page, without scripts."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from html import escape
+from html.parser import HTMLParser
+from urllib.parse import urlsplit
+
+Typed = Sequence[tuple[str, str]]
+
+BASE = frozenset({"base", "revision", "_read", "_last_read"})
+"""The names of hidden fields in forms that several people can edit. They say which revision of the text was opened, and
+contain checksums of its fields (marks, see `gateway.web.edit_conflicts`).
+
+With them, the page finds out what others have saved since, and asks about it.
+"""
+
+VERSION = "version"
+"""The name of a hidden field with a revision. In a form with marks, it is the revision that was opened for editing. In
+any other form, it is the revision that the page shows now."""
+
+OF_QUESTIONS = BASE | {
+    *("acting", "back", "begun_offline", "idempotency_key", "item", "item_version", "later", "leave", "wish"),
+}
+"""The names of hidden fields and buttons in forms with the questions of a service item. Departments choose the names of
+their questions, so these forms have as few names of ours as possible."""
+
+NOT_TYPED = OF_QUESTIONS | {
+    VERSION,
+    # on what somebody acts
+    *("department", "encounter", "handler", "id", "instead_of", "key", "kind", "number", "place", "ratings"),
+    *("rectification", "reference", "region", "request", "subscription", "topic", "user_code", "what", "which"),
+    # where somebody is, and from which page they come
+    *("acted", "after", "asked_at", "assigned", "awaited", "cursor", "latitude", "left", "longitude", "next"),
+    *("found", "older", "shown"),
+    # buttons
+    *("act", "action", "begin", "change", "correct", "day", "decision", "delivery", "despite", "do", "does", "draft"),
+    *("newer", "outcome", "rate", "reply", "show", "sure"),
+}
+"""The names of hidden fields and buttons on our pages. Nobody has typed their values, so they are not shown to people
+as something that they have typed."""
+
+_CHOSEN = ("radio", "checkbox")
+_LEFT = ("submit", "button", "image", "reset", "file", "password", "hidden")
+_CODE = "one-time-code"
+
+
+@dataclass(eq=False)
+class _Tag:
+    """An HTML tag and its place in the page. Its `attributes` can be changed before the page is written again. For a
+    text area, `inner_end` is the end of its text."""
+
+    name: str
+    attributes: dict[str, str | None]
+    start: int
+    end: int
+    form: str = ""
+    around: tuple[_Tag, ...] = ()
+    options: list[_Tag] = field(default_factory=list)
+    inner_end: int = 0
+    text: str | None = None
+
+    @property
+    def kind(self) -> str:
+        return self.attributes.get("type") or "text" if self.name == "input" else self.name
+
+    def __str__(self) -> str:
+        said = (name if value is None else f'{name}="{escape(value)}"' for name, value in self.attributes.items())
+        return f"<{' '.join((self.name, *said))}>"
+
+    def tick(self, attribute: str, *, is_on: bool) -> None:
+        self.attributes.pop(attribute, None)
+        if is_on:
+            self.attributes[attribute] = None
+
+
+class _Page(HTMLParser):
+    def __init__(self, html: str) -> None:
+        super().__init__()
+        self.forms: dict[str, _Tag] = {}
+        self.controls: list[_Tag] = []
+        self._lines = [0, *(found.end() for found in re.finditer("\n", html))]
+        self._around: list[_Tag] = []
+        self._open = ""
+        self.feed(html)
+        self.close()
+
+    def _place(self) -> int:
+        line, column = self.getpos()
+        return self._lines[line - 1] + column
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        start = self._place()
+        made = _Tag(tag, dict(attrs), start, start + len(self.get_starttag_text() or ""))
+        if tag == "form":
+            self._open = made.attributes.get("id") or f"#{start}"
+            self.forms[self._open] = made
+        elif tag in ("details", "fieldset"):
+            self._around.append(made)
+        elif tag == "option" and self.controls:
+            self.controls[-1].options.append(made)
+        elif tag in ("input", "textarea", "select", "button"):
+            made.form, made.around = made.attributes.get("form") or self._open, tuple(self._around)
+            self.controls.append(made)
+
+    def handle_endtag(self, tag: str) -> None:
+        if tag == "form":
+            self._open = ""
+        elif tag in ("details", "fieldset") and self._around:
+            self._around.pop()
+        elif tag == "textarea" and self.controls:
+            self.controls[-1].inner_end = self._place()
+
+
+def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[str, list[str]]:
+    """Fill in a form of the page again. `typed` has the values that somebody had typed, and `sent_to` is the address to
+    which they had posted them. Return the new page, and the values for which it has no field any more.
+
+    Hidden fields keep the values of the page. Passwords, codes and files are never filled in. `besides` is HTML to add
+    to the form.
+    """
+    page = _Page(html)
+    form = _form_of(page, sent_to, typed)
+    posted = {name for name, _ in typed}
+    base = BASE | {VERSION} if "_read" in posted else BASE
+    values = defaultdict(list)
+    for name, value in typed:
+        values[name].append(value)
+    controls = [each for each in page.controls if each.form == form and each.attributes.get("name")]
+    placed = set()
+    left = dict(values)
+    for control in controls:
+        name = control.attributes["name"] or ""
+        if name in base and base & posted:
+            # a page that was opened before an upgrade may have no marks. Those of the new text would then be wrong
+            control.attributes["value"] = values[name][0] if values[name] else ""
+        if _is_left(control):
+            continue
+        if _fill(control, values, left):
+            placed.add(control)
+        left[name] = left.get(name, [])[1:] if control.kind not in (*_CHOSEN, "select") else []
+    for control in placed:
+        _show(control)
+    for control in filter(_is_left, controls):
+        # these values were not typed, or are not kept. For a file, some browsers send its name
+        left.pop(control.attributes["name"] or "", None)
+    added = [(page.forms[form].end, besides)] if form in page.forms else []
+    return _written(html, added, controls), _texts(
+        [(name, value) for name, said in left.items() for value in said], typed
+    )
+
+
+def _is_left(control: _Tag) -> bool:
+    return control.kind in _LEFT or control.attributes.get("autocomplete") == _CODE
+
+
+def _fill(control: _Tag, values: dict[str, list[str]], left: dict[str, list[str]]) -> bool:
+    """Put the typed value into a field, checkbox or list. Return whether it now shows something that somebody has typed
+    or chosen."""
+    name = control.attributes["name"] or ""
+    if control.kind in _CHOSEN:
+        is_on = (control.attributes.get("value") or "on") in values.get(name, ())
+        control.tick("checked", is_on=is_on)
+        return is_on
+    if not left.get(name):
+        return False
+    if control.name == "select":
+        for option in control.options:
+            option.tick("selected", is_on=option.attributes.get("value") in values[name])
+    elif control.name == "textarea":
+        control.text = left[name][0]
+    else:
+        control.attributes["value"] = left[name][0]
+    return bool(left[name][0])
+
+
+def _show(control: _Tag) -> None:
+    """Make a field visible: open the collapsed parts of the page around it, and show the question that it belongs
+    to."""
+    for each in control.around:
+        if each.name == "details":
+            each.tick("open", is_on=True)
+        elif "data-show-if" in each.attributes:
+            each.tick("hidden", is_on=False)
+            each.tick("disabled", is_on=False)
+
+
+def _form_of(page: _Page, sent_to: str, typed: Typed) -> str | None:
+    """Return the key of the form on the page that is posted to the address `sent_to`. If there are several, prefer the
+    one with the button that was pressed, and then the one with most of the typed fields."""
+    pressed, names = set(typed), {name for name, _ in typed}
+    scores: dict[str, int] = defaultdict(int)
+    for key, form in page.forms.items():
+        if (form.attributes.get("method") or "").lower() == "post" and _is_like(form.attributes.get("action"), sent_to):
+            scores[key] += 1
+    for control in page.controls:
+        if _is_like(control.attributes.get("formaction"), sent_to):
+            scores[control.form] += 1
+    for control in page.controls:
+        name, value = control.attributes.get("name") or "", control.attributes.get("value") or ""
+        if control.form in scores:
+            scores[control.form] += 100 * (control.name == "button" and (name, value) in pressed) + (name in names)
+    return max(scores, key=lambda key: scores[key], default=None)
+
+
+def _is_like(address: str | None, sent_to: str) -> bool:
+    return urlsplit(address or "").path == sent_to
+
+
+def _written(html: str, added: list[tuple[int, str]], controls: list[_Tag]) -> str:
+    around = {each for control in controls for each in control.around}
+    changes = [(place, place, text) for place, text in added]
+    for tag in (*controls, *around, *(option for control in controls for option in control.options)):
+        changes.append((tag.start, tag.end, str(tag)))
+        if tag.text is not None:
+            # HTML parsers drop a line break right after the tag, so write another one
+            changes.append((tag.end, tag.inner_end, "\n" + escape(tag.text)))
+    for start, end, text in sorted(changes, reverse=True):
+        html = html[:start] + text + html[end:]
+    return html
+
+
+def leftover(typed: Typed) -> list[str]:
+    """Return the texts that somebody has typed. The values of hidden fields and buttons, which our pages put into their
+    forms, are left out."""
+    return _texts(typed, typed)
+
+
+def _texts(some: Typed, form: Typed) -> list[str]:
+    """Return the texts in `some` that a person has typed. `some` is a part of the posted `form`."""
+    has_questions = any(name in ("base", "item_version") for name, _ in form)
+    given = OF_QUESTIONS if has_questions else NOT_TYPED
+    return [value for name, value in some if value.strip() and name not in given and not name.startswith("_")]

@@ -1,0 +1,27 @@
+"""Finds the page to which somebody at the kiosk goes next. It is always one of the kiosk's own."""
+
+from __future__ import annotations
+
+from typing import Annotated
+from urllib.parse import urlencode
+
+from fastapi import Query
+
+from gateway.web.kiosk_idle_timeout import FIRST_PAGE
+from gateway.web.redirects import MAX_ADDRESS, local_path
+
+Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
+
+
+def page_at_kiosk(address: str | None) -> str:
+    """Return the address unchanged if it is a page of the kiosk. Otherwise return the address of the kiosk's home
+    page."""
+    page = local_path(address)
+    return page if page.startswith(FIRST_PAGE) and ".." not in page else FIRST_PAGE
+
+
+def sign_in_for(address: str) -> str:
+    """Return the address of the page on which people at the kiosk choose how to sign in. After the sign-in, they get to
+    `address`."""
+    page = page_at_kiosk(address)
+    return "/kiosk/sign-in" + ("" if page == FIRST_PAGE else f"?{urlencode({'next': page})}")

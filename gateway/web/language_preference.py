@@ -1,0 +1,70 @@
+"""Saves the language that a person chooses on a page. Messages about their account and their cases use this language.
+
+It is saved when it is chosen, so other pages need no call for it. A choice from before the sign-in is valid for ten
+minutes, and so is one that could not be saved at once. A browser may still have a choice from a release that did not
+save languages: it is used until the account has one.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+from typing import Any
+
+from fastapi import Request
+
+from contracts.actors import Actor
+from gateway.auth.channels import Place
+from gateway.auth.sessions import CHOSEN, LANGUAGE, Visitor
+from gateway.i18n import is_language
+from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc_methods import identity, notify
+from gateway.web.pending_preferences import LONGEST, keep_for_next_page
+
+log = logging.getLogger(__name__)
+
+
+async def keep_language(request: Request, place: Place, visitor: Visitor) -> None:
+    asked = _asked(request)
+    chosen = asked or _kept(request, place, visitor)
+    # a choice of this moment is always saved. What this process knows of the account may be half a minute old, and
+    # another process may have saved a choice since then
+    is_known = asked is None and chosen == visitor.locale and visitor.has_chosen_language
+    if chosen is None or is_known or visitor.actor.act is not None:
+        return
+    state = request.app.state
+    # `identity` comes last: while it has another language, the next page saves the choice again
+    if await save_language(rpc_of(request), visitor.actor, chosen, notify.choose_language, identity.choose_language):
+        state.web_sessions.forget(visitor.secret)
+    else:
+        keep_for_next_page(request, CHOSEN, chosen)
+
+
+async def save_language(rpc: Rpc, actor: Actor, locale: str, *saving: Callable[[Any, str], None]) -> bool:
+    """Save the language that the visitor has chosen, with the method `choose_language` of each service. Return whether
+    the services have saved it. If not, the page is still in this language."""
+    try:
+        async with asyncio.timeout(LONGEST):
+            for choose_language in saving:
+                await rpc.by(actor).call(choose_language, locale)
+    except Exception as error:
+        log.warning("the language that somebody has chosen could not be saved: %s", type(error).__name__)
+        return False
+    return True
+
+
+def _asked(request: Request) -> str | None:
+    asked = request.query_params.get("lang")
+    # a link on another site must not change somebody's language
+    is_own = request.headers.get("sec-fetch-site") not in ("cross-site", "same-site")
+    return asked if is_language(asked) and is_own else None
+
+
+def _kept(request: Request, place: Place, visitor: Visitor) -> str | None:
+    if not place.is_own_device:
+        # the cookie of a kiosk may be from the person before
+        return None
+    read = request.app.state.cookies.read
+    kept = read(request, CHOSEN) or (None if visitor.has_chosen_language else read(request, LANGUAGE))
+    return kept if is_language(kept) else None

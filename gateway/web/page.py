@@ -1,0 +1,408 @@
+"""The object `Page`: a request for a page, with the visitor's language and who is signed in."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Annotated, Any
+from urllib.parse import parse_qsl, urlencode
+from zoneinfo import ZoneInfo
+
+from fastapi import Depends, HTTPException, Request
+from jinja2 import Template
+from python_multipart.multipart import parse_options_header
+from starlette.datastructures import FormData
+from starlette.responses import HTMLResponse, Response
+
+from contracts.actors import Actor
+from contracts.errors import NotFound, SessionEnded
+from gateway.auth.channels import HALL_PLACE, KIOSK_PLACE, VISIT_PLACE, WEB_PLACE, place_of
+from gateway.auth.sessions import (
+    ACTED,
+    ACTING,
+    CHOSEN,
+    CHOSEN_SECONDS,
+    CHOSEN_TEXT_SIZE,
+    FRESH_SECONDS,
+    LANGUAGE,
+    LANGUAGE_SECONDS,
+    NEW_TEXT_SIZE,
+    OF_A_KIOSK,
+    TEXT_SIZE,
+    TEXT_SIZE_SECONDS,
+    Acting,
+    Cookies,
+    Visitor,
+    WebSessions,
+)
+from gateway.catalogue_cache import Items
+from gateway.http import user_agent
+from gateway.http.user_agent import can_save
+from gateway.i18n import CATALOGUES, LANGUAGES, first_spoken, is_language, preferred
+from gateway.masking import mask_name
+from gateway.rpc.calls import Method, P, Result
+from gateway.rpc.client import rpc_of
+from gateway.settings import GatewaySettings, text_of
+from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, unread_badge
+from gateway.web.bounce_banner import mail_to_check, note_told
+from gateway.web.form_recovery import OpenedByAnother, Unsent
+from gateway.web.language_preference import keep_language
+from gateway.web.navigation import entries, entry_of, guide_at
+from gateway.web.pending_preferences import kept_for_next_page
+from gateway.web.phone_upload_tokens import code_for
+from gateway.web.redirects import page_of
+from gateway.web.templates import TEMPLATES
+from gateway.web.text_size import LARGE, USUAL, asked_size, is_large, keep_text_size
+from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
+
+UNSENT_PLACE = "<!-- unsent -->"
+UTF_8 = (b"utf-8", b"utf8")
+_LONGEST_CODE = 100
+
+
+class ActingOver(Exception):
+    """The visitor no longer acts for the person for whom the page was opened. The argument says why: the mandate is
+    `over`, or they now act for somebody else (`changed`)."""
+
+
+class SignInNeeded(Exception):
+    """The page needs a sign-in. The argument is the address to which the sign-in leads back."""
+
+
+def text_in(posted: FormData, name: str) -> str:
+    """Return the text in a posted field. Browsers send a line break as CR LF, but count it as one character (HTML,
+    maxlength), so it becomes one here."""
+    # `get` would raise and catch an error for each missing field, and pages ask for many that were not posted
+    if name not in posted:
+        return ""
+    return str(posted[name]).replace("\r\n", "\n").replace("\x00", "").strip()
+
+
+class FreshSignInNeeded(SignInNeeded):
+    """The page needs a new sign-in, even if the visitor is already signed in. They need all their factors for it. The
+    argument is the same as for `SignInNeeded`."""
+
+
+class Page:
+    def __init__(self, request: Request, visitor: Visitor | None, acting: Acting | None = None) -> None:
+        self.request = request
+        self.visitor = visitor
+        self.place = place_of(request.url.path)
+        self.acting = acting
+        self.rpc = rpc_of(request)
+        self.items: Items = request.app.state.items
+        self.cookies: Cookies = request.app.state.cookies
+        self.say = CATALOGUES[self._language()]
+        self.unread: int | None = None
+        """How many entries of the inbox have unread news, or `None` if this page has not asked for the number
+        (`gateway.web.unread_badge`)."""
+        self.unsent: Unsent | None = None
+        """A form that could not be sent, for example because the session had ended. This page fills it in again."""
+        self.is_unseen = False
+        """Whether the answer to a question is ignored, because nobody can have read the question yet. The page asks
+        again, and says why."""
+        self._is_of_another = False
+        self.told_of_files: list[dict[str, str]] = []
+        """What became of each file that was uploaded with this post: whether it was accepted, or what was wrong
+        (`gateway.pages.documents.attachments`)."""
+
+    def speak_one_of(self, ui_locales: str | None) -> None:
+        """Show the page in the first of our languages that an OAuth client asks for. If the visitor has chosen a
+        language here, keep that one."""
+        language = first_spoken(ui_locales or "")
+        if language and self._chosen() is None:
+            self.say = CATALOGUES[language]
+
+    @property
+    def signed_in(self) -> Visitor:
+        """The visitor who is signed in. Raise `SignInNeeded` if nobody is, and `OpenedByAnother` if somebody else had
+        opened the page of the posted form."""
+        if self.visitor is None:
+            raise SignInNeeded(page_of(self.request))
+        if self._is_of_another:
+            raise OpenedByAnother
+        return self.visitor
+
+    @property
+    def browser(self) -> str | None:
+        """The name of the visitor's browser, such as `Firefox, Windows`, by which they recognise it in lists."""
+        return user_agent.name_of(self.request.headers.get("user-agent"))
+
+    def word(self, family: str, value: Any) -> str:
+        """Return the word for a code such as a status. The words for staff differ from those for citizens. At the
+        counter, clerks see the citizens' words."""
+        is_staff = self.place is WEB_PLACE and self.visitor is not None and bool(self.visitor.actor.roles)
+        return self.say.office_word(family, value) if is_staff else self.say.word(family, value)
+
+    @property
+    def address(self) -> str:
+        return self.request.url.path + (f"?{self.request.url.query}" if self.request.url.query else "")
+
+    @property
+    def actor(self) -> Actor:
+        """Return the person in whose name calls about cases are made. This is the visitor, or the person for whom they
+        act."""
+        return self.acting.actor if self.acting else self.signed_in.actor
+
+    async def call(self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
+        """Call a service in the name of the visitor. While the visitor acts for somebody, calls of `cases` and `rating`
+        are made in that person's name."""
+        oneself = self.signed_in.actor
+        is_for_other = str(method).startswith(("cases.", "rating."))
+        return await self.rpc.by(self.actor if is_for_other else oneself).call(method, *args, **kwargs)
+
+    async def call_as_oneself(self, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs) -> Result:
+        return await self.rpc.by(self.signed_in.actor).call(method, *args, **kwargs)
+
+    async def count_unread(self) -> None:
+        await unread_badge.count(self)
+
+    async def form(self) -> FormData:
+        _, options = parse_options_header(self.request.headers.get("content-type"))
+        if options.get(b"charset", b"utf-8").lower() not in UTF_8:
+            # in another charset, the form could contain invalid text
+            raise HTTPException(415)
+        posted = await self.request.form(max_files=0, max_fields=form_recovery.MOST_FIELDS)
+        self.take_for_its_opener(posted)
+        read = double_submit_guard.without_unread_answer(self.request, posted)
+        self.is_unseen = read is not posted
+        if self.visitor is not None:
+            await form_recovery.discard(self.request, posted, self.visitor.actor)
+        return read
+
+    def take_for_its_opener(self, posted: FormData) -> None:
+        """Check that the visitor who sends a form has also opened its page, and for the same person. Otherwise
+        something could be filed for the wrong person. Raise `ActingOver` if the visitor now acts for somebody else."""
+        self.request.state.posted = posted
+        opener = form_recovery.opener_in(self.request, posted)
+        if self.visitor is not None and opener is not None:
+            self._is_of_another = not self._has_opened(self.visitor.actor, opener)
+        if "acting" in posted and posted["acting"] != (self.acting.mandate if self.acting else ""):
+            _ = self.signed_in
+            raise ActingOver("changed")
+        double_submit_guard.require_seen(self.request, posted)
+
+    def _has_opened(self, actor: Actor, opener: list[str | None]) -> bool:
+        # at the counter, the clerk may read the next card on a page of the previous visit
+        is_of_own_visit = self.place is HALL_PLACE and opener[1:] == [actor.subject]
+        return opener == form_recovery.opener_of(actor) or is_of_own_visit
+
+    def render(
+        self,
+        template: str,
+        status: int = 200,
+        headers: dict[str, str] | None = None,
+        posted: Mapping[str, str] | Sequence[tuple[str, str]] | None = None,
+        **values: Any,
+    ) -> Response:
+        """Answer with a page that is made from a template and its `values`.
+
+        `posted` has fields of the request that must not be in an address, such as a code. The links to other languages
+        post them again. Use pairs if a name occurs more than once.
+        """
+        zone: ZoneInfo = self.request.app.state.zone
+        settings: GatewaySettings = self.request.app.state.settings
+        to_check = mail_to_check(self.cookies, self.request, self.place, self.visitor) if status == 200 else None
+        idle = 0 if headers and "Refresh" in headers else self._idle_seconds(status)
+        large = is_large(self.request, self.place, self.visitor)
+        html = self._template(template).render(
+            word=self.word,
+            moment=partial(self.say.moment, zone=zone),
+            visitor=self.visitor,
+            place=self.place.name,
+            phone_code=partial(code_for, self),
+            base=self.place.base,
+            navigation=entries(self.place, self.visitor, is_acting=self.acting is not None, has_hall=settings.has_hall),
+            entry_of=entry_of,
+            staff_guide=guide_at(self.place, self.visitor),
+            unread=unread_badge.known(self),
+            acting=self.acting,
+            acting_item=self.say.pick(self.acting.item_name) if self.acting else "",
+            path=self.request.url.path,
+            languages=[(tag, name, self._address_with("lang", tag)) for tag, name in LANGUAGES.items()],
+            is_large=large,
+            other_size=self._address_with(TEXT_PARAMETER, USUAL if large else LARGE),
+            posted=posted,
+            outcome="refused" if status >= 400 else "asked" if self.request.method == "POST" else "done",
+            typed_code=self._typed_code if status >= 400 else "",
+            unsent_place=UNSENT_PLACE if self.unsent or self.is_unseen else "",
+            mail_to_check=to_check,
+            place_name=text_of(settings.place_name),
+            phone=settings.phone,
+            has_app=settings.has_app,
+            phone_hours=text_of(settings.phone_hours),
+            idle=idle,
+            **values,
+        )
+        html = form_rewriting.with_lengths(self._with_what_was_typed(html), self.say)
+        if not can_save(self.request.headers.get("user-agent")):
+            # the browser would ignore a press, and nobody would learn why (`gateway.web.download_fallback`)
+            html = html.replace(" download>", ">")
+        if self.visitor is not None:
+            html = double_submit_guard.marked(
+                html, double_submit_guard.seen_at(self.request, self.cookies, template, status), self.say
+            )
+        named = {"Content-Language": self.say.language, **self._refresh(idle), **(headers or {})}
+        response = HTMLResponse(html, status, named)
+        self._set_cookies(response)
+        if self.visitor and to_check:
+            note_told(self.cookies, response, self.visitor)
+        return response
+
+    @property
+    def _typed_code(self) -> str:
+        """The code in the posted form. If it was refused, the page shows it again, so that people can find their
+        mistake."""
+        posted: FormData | None = getattr(self.request.state, "posted", None)
+        return text_in(posted, "code")[:_LONGEST_CODE] if posted else ""
+
+    def _set_cookies(self, response: Response) -> None:
+        """Save in the browser what the visitor has chosen with this request, and delete what is no longer needed."""
+        if is_language(self.request.query_params.get("lang")):
+            self.cookies.set(response, LANGUAGE, self.say.language, LANGUAGE_SECONDS)
+            if self.visitor is None:
+                self.cookies.set(response, CHOSEN, self.say.language, CHOSEN_SECONDS)
+        unread_badge.remember(self, response)
+        if size := asked_size(self.request):
+            self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)
+            self.cookies.set(response, NEW_TEXT_SIZE, size, FRESH_SECONDS)
+            if self.visitor is None:
+                self.cookies.set(response, CHOSEN_TEXT_SIZE, size, CHOSEN_SECONDS)
+        unsaved = kept_for_next_page(self.request)
+        for name in (ACTED, *((CHOSEN, CHOSEN_TEXT_SIZE) if self.visitor else ())):
+            if name in unsaved:
+                self.cookies.set(response, name, unsaved[name], CHOSEN_SECONDS)
+            elif self.cookies.read(self.request, name):
+                self.cookies.delete(response, name)
+
+    def _template(self, name: str) -> Template:
+        return TEMPLATES[self.say.language].get_template(name)
+
+    def _with_what_was_typed(self, html: str) -> str:
+        if self.request.method == "GET":
+            # a browser may restore the fields only of a page that it got by GET
+            html = form_rewriting.marked(html)
+        html = form_rewriting.with_languages(html)
+        if self.visitor is not None:
+            html = form_recovery.with_opener(html, self.request, self.visitor)
+        if self.is_unseen:
+            return html.replace(
+                UNSENT_PLACE,
+                self._template("shared/form_recovery.html").render(is_unseen=True, left=(), has_files=False),
+                1,
+            )
+        if self.unsent is None or not (self.unsent.typed or self.unsent.is_unseen):
+            return html
+        acting = self.acting.mandate if self.acting else ""
+        has_files = self.unsent.has_files or form_recovery.names_files(html, self.unsent.typed)
+        html, left = form_recovery.filled_again(html, self.unsent, acting)
+        is_for_another = self.unsent.acting != acting
+        if self.unsent.is_expected and not (left or has_files or is_for_another):
+            return html.replace(UNSENT_PLACE, "", 1)
+        told = self._template("shared/form_recovery.html").render(
+            left=left, has_files=has_files, is_for_another=is_for_another, is_unseen=self.unsent.is_unseen
+        )
+        return html.replace(UNSENT_PLACE, told, 1)
+
+    def _idle_seconds(self, status: int) -> int:
+        """Return how many seconds after the last touch this page ends a kiosk's session, since many people leave
+        without ending it. Return 0 if the page never does.
+
+        The page of an error does not know who is signed in, so it ends any session.
+        """
+        if self.place is not KIOSK_PLACE or (self.visitor is None and status < 400 and self._is_untouched_kiosk):
+            return 0
+        return kiosk_idle_timeout.seconds_at(self.request.url.path)
+
+    def _refresh(self, idle: int) -> dict[str, str]:
+        is_signed_in = self.visitor is not None
+        return (
+            {"Refresh": kiosk_idle_timeout.refresh_of(page_of(self.request), idle, is_signed_in=is_signed_in)}
+            if idle
+            else {}
+        )
+
+    @property
+    def _is_untouched_kiosk(self) -> bool:
+        """Return whether this is the kiosk's home page, and the browser has no data of a person, so that the next
+        person may find it like this.
+
+        This page never reloads itself. If the network was away at that moment, the browser's own error page would stay
+        on the screen.
+        """
+        is_start = self.address == KIOSK_PLACE.start
+        return is_start and not any(self.cookies.read(self.request, name) for name in OF_A_KIOSK)
+
+    def _language(self) -> str:
+        account = self.visitor.locale if self.visitor else None
+        own = account if account and is_language(account) else None
+        return self._chosen() or own or preferred(self.request.headers.get("accept-language", ""))
+
+    def _chosen(self) -> str | None:
+        asked = (self.request.query_params.get("lang"), self.cookies.read(self.request, LANGUAGE))
+        return next((tag for tag in asked if tag and is_language(tag)), None)
+
+    def _address_with(self, choice: str, chosen: str) -> str:
+        """Return a link to this page with another language or text size (`choice`). A page that answered a post links
+        to the page of its form."""
+        query = [pair for pair in parse_qsl(self.request.url.query) if pair[0] not in ("lang", TEXT_PARAMETER)]
+        return f"?{urlencode([*query, (choice, chosen)])}"
+
+
+async def get_page(request: Request) -> Page:
+    page = await _get_page(request)
+    # the page of an error uses it
+    request.state.page = page
+    if request.method == "GET":
+        page.unsent = form_recovery.sent_back(request, page.visitor.actor if page.visitor else None)
+        if page.unsent is None and page.visitor is not None and page.place is not KIOSK_PLACE:
+            page.unsent = await form_recovery.find(request, page.visitor.actor)
+    elif not request.headers.get("content-type", "").startswith("multipart/"):
+        # forms with files are read later (`Page.take_for_its_opener`)
+        double_submit_guard.require_seen(request, await request.form(max_files=0, max_fields=form_recovery.MOST_FIELDS))
+    return page
+
+
+async def get_waiting_page(request: Request) -> Page:
+    """Return the `Page` for a request that a page in the browser makes by itself, for example to look for news. It does
+    not prolong the session, since nobody has done anything."""
+    return await _get_page(request, is_idle=True)
+
+
+async def _get_page(request: Request, *, is_idle: bool = False) -> Page:
+    state, place = request.app.state, place_of(request.url.path)
+    secret = state.cookies.read(request, place.cookie)
+    if not secret:
+        return Page(request, None)
+    if place is VISIT_PLACE:
+        return Page(request, await state.visits.visitor(secret))
+    sessions: WebSessions = state.web_sessions.of_open_pages if is_idle else state.web_sessions
+    visitor = await sessions.visitor(secret, place.client)
+    if visitor and place is KIOSK_PLACE:
+        # other people at the hall can see the screen
+        known = tuple(each | {"name": mask_name(each["name"])} for each in visitor.known)
+        visitor = replace(visitor, name=mask_name(visitor.name), known=known)
+    if visitor and not is_idle:
+        await keep_language(request, place, visitor)
+        await keep_text_size(request, place, visitor)
+    mandate = state.cookies.read(request, ACTING) if place is WEB_PLACE else None
+    acting = await _acting(request, sessions, visitor, mandate) if visitor and mandate else None
+    return Page(request, visitor, acting)
+
+
+async def _acting(request: Request, sessions: WebSessions, visitor: Visitor, mandate: str) -> Acting | None:
+    """Return for whom the visitor acts, or `None` if they act for themselves. If the mandate has ended, raise
+    `ActingOver`, so that they do not act for themselves by mistake."""
+    try:
+        acting = await sessions.acting(visitor.secret, mandate)
+        if acting.item is not None:
+            item = await request.app.state.items.get(acting.item)
+            acting = replace(acting, item_name=item["name"])
+    except (NotFound, SessionEnded):
+        raise ActingOver("over") from None
+    return acting
+
+
+ThisPage = Annotated[Page, Depends(get_page)]
+WaitingPage = Annotated[Page, Depends(get_waiting_page)]

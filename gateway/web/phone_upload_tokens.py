@@ -1,0 +1,80 @@
+"""The ticket in the QR code beside the documents at a kiosk, with which a phone can photograph them.
+
+A ticket is encrypted. It names the session at the kiosk, a draft or case, and its documents.
+`gateway.pages.documents.phone_upload` accepts pictures with it as long as the session lives. Tickets are not stored
+anywhere.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Final
+
+from contracts.errors import SessionEnded
+from gateway.auth.sessions import Seal
+from gateway.web.qr_codes import drawn
+
+if TYPE_CHECKING:
+    from gateway.web.page import Page
+
+_TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint"}
+"""The places to which pictures can belong (draft, case or joint case). Each has the name by which `cases` knows it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Ticket:
+    """Says what a phone that has scanned the QR code may do: upload pictures to the draft or case in `target`, for the
+    documents with the codes in `papers`. `session` is the secret of the kiosk's session."""
+
+    session: str
+    target: dict[str, str]
+    papers: tuple[str, ...]
+
+    def sealed(self, seal: Seal) -> str:
+        ((place, name),) = self.target.items()
+        # leave out the names of the fields, since a QR code with less text is easier to scan
+        return seal.close({"": [self.session, place, name, *self.papers]})
+
+    @classmethod
+    def opened(cls, seal: Seal, sealed: str) -> Ticket:
+        """Decrypt a ticket that a phone or a page has sent. Raise `SessionEnded` if the text is not a ticket."""
+        content = seal.open(sealed)
+        if content is None:
+            raise SessionEnded
+        session, place, name, *papers = content[""]
+        return cls(session, {place: name}, tuple(papers))
+
+
+@dataclass(frozen=True, slots=True)
+class PhoneCode:
+    """The QR code beside the documents on the kiosk's page. The page's script sends `ticket` again and again to ask for
+    a new `mark`. If that differs from the one here, there are new pictures."""
+
+    qr: str
+    ticket: str
+    mark: str
+
+
+def code_for(page: Page, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
+    """Return the QR code with which people photograph these documents, or `None` if none of them can be photographed.
+    `target` and `documents` are the same as in the template `shared/documents.html`."""
+    papers = tuple(each["code"] for each in documents if each["is_picture"] and not each["is_past"])
+    if not papers:
+        return None
+    ((place, name),) = target.items()
+    ticket = Ticket(page.signed_in.secret, {_TARGETS[place]: name}, papers)
+    state = page.request.app.state
+    sealed = ticket.sealed(state.ticket_seal)
+    # browsers never send the part of an address after the `#`
+    qr = drawn(f"{state.settings.base_url}/bring#{sealed}")
+    return PhoneCode(qr, sealed, mark_of(documents, papers))
+
+
+def mark_of(documents: Iterable[Mapping[str, Any]], papers: Sequence[str]) -> str:
+    """Return a checksum of the files of these documents. It changes with each new file, and reveals nothing about
+    them."""
+    files = [file for each in documents if each["code"] in papers for file in each["files"]]
+    said = sorted(f"{file['id']} {file['status']}" for file in files)
+    return hashlib.sha256(" ".join(said).encode()).hexdigest()[:16]

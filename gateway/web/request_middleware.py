@@ -1,0 +1,214 @@
+"""Middleware for every request. It adds a correlation id, a trace, a line in the log and metrics, and makes sure that
+there is always an answer."""
+
+from __future__ import annotations
+
+import logging
+import time
+import uuid
+
+from fastapi import Request
+from starlette.datastructures import Headers, MutableHeaders
+from starlette.responses import Response
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from chassis.util import request_context
+from gateway import metrics
+from gateway.auth.sessions import (
+    FRESH_SECONDS,
+    LANGUAGE,
+    LANGUAGE_SECONDS,
+    NEW_TEXT_SIZE,
+    TEXT_SIZE,
+    TEXT_SIZE_SECONDS,
+    Cookies,
+)
+from gateway.i18n import is_language
+from gateway.problems import INTERNAL
+from gateway.web import action_metrics, form_recovery
+from gateway.web.double_submit_guard import TO_SIGN_IN
+from gateway.web.error_handlers import answer, shown_path
+from gateway.web.text_size import asked_size
+
+log = logging.getLogger(__name__)
+
+UNCOUNTED = ("/healthz", "/readyz", "/metrics", "/statusz")
+
+
+def correlation_id_of(header: str | None) -> str:
+    """Return the caller's `X-Request-ID` if it is a UUID, in the usual spelling. Otherwise return a new id."""
+    try:
+        return str(uuid.UUID(header))
+    except (TypeError, ValueError, AttributeError):
+        return str(uuid.uuid4())
+
+
+class RequestContext:
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http":
+            await self._app(scope, receive, send)
+            return
+        headers = Headers(scope=scope)
+        request_id = correlation_id_of(headers.get("x-request-id"))
+        request_context.enter(request_id, headers.get("traceparent"))
+        # the API saves here who calls (`gateway.api.authentication`)
+        state = scope.setdefault("state", {})
+        status, began = 500, time.perf_counter()
+        has_come, answered = began, None
+
+        async def receive_noting() -> Message:
+            nonlocal has_come
+            message = await receive()
+            if message["type"] == "http.request" and not message.get("more_body"):
+                has_come = time.perf_counter()
+            return message
+
+        async def send_with_ids(message: Message) -> None:
+            nonlocal status, answered
+            if message["type"] == "http.response.start":
+                status, answered = message["status"], time.perf_counter()
+                answer = MutableHeaders(scope=message)
+                answer["X-Request-ID"] = request_id
+                answer["traceparent"] = request_context.traceparent.get() or ""
+            await send(message)
+
+        try:
+            await self._app(scope, receive_noting, send_with_ids)
+        finally:
+            ended = time.perf_counter()
+            if scope["path"] not in UNCOUNTED:
+                _account(scope, status, ended - began)
+                # this leaves out the time that a slow connection takes to send a photo, or to download a file
+                waited = max(0.0, (answered or ended) - has_come)
+                _count_act(scope, state.get("channel"), status, waited)
+
+
+def _count_act(scope: Scope, channel: str | None, status: int, seconds: float) -> None:
+    route = getattr(scope.get("route"), "path", None)
+    # monitors send HEAD, and a request without a route is for a file, or for an address that does not exist
+    if route is not None and scope["method"] != "HEAD":
+        action_metrics.count(
+            scope["method"], route, channel or action_metrics.channel_of(scope["path"]), status, seconds
+        )
+
+
+def _account(scope: Scope, status: int, seconds: float) -> None:
+    # count by the route's template: addresses would make one metric for each case. Queries are not in the log either,
+    # since they carry authorization codes
+    route = getattr(scope.get("route"), "path", "-")
+    metrics.requests.labels(scope["method"], route, str(status)).inc()
+    metrics.request_seconds.labels(route).observe(seconds)
+    log.info("%s %s %s %.1f ms", scope["method"], shown_path(scope), status, seconds * 1000)
+
+
+class Chosen:
+    """Middleware that saves the language and the text size in the address of a request as cookies, if the answer is a
+    redirect. Otherwise they would be lost, since the address of the next page does not have them."""
+
+    def __init__(self, app: ASGIApp, cookies: Cookies) -> None:
+        self._app = app
+        self._cookies = cookies
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        chosen = _chosen(Request(scope)) if scope["type"] == "http" else []
+        if not chosen:
+            await self._app(scope, receive, send)
+            return
+
+        async def send_with_cookies(message: Message) -> None:
+            if message["type"] == "http.response.start" and message["status"] in (303, 307):
+                for name, value, seconds in chosen:
+                    kept = Response()
+                    self._cookies.set(kept, name, value, seconds)
+                    MutableHeaders(scope=message).append("set-cookie", kept.headers["set-cookie"])
+            await send(message)
+
+        await self._app(scope, receive, send_with_cookies)
+
+
+def _chosen(request: Request) -> list[tuple[str, str, int]]:
+    """Return cookies for the language and the text size that the address of a request has. Each is a name, a value, and
+    how many seconds it is kept."""
+    is_back = request.query_params.get(form_recovery.PARAMETER) == form_recovery.BACK
+    if not (is_back or request.method == "GET"):
+        return []
+    language, size = request.query_params.get("lang"), asked_size(request)
+    chosen = [(LANGUAGE, language, LANGUAGE_SECONDS)] if language and is_language(language) else []
+    sizes = [(TEXT_SIZE, size, TEXT_SIZE_SECONDS), (NEW_TEXT_SIZE, size, FRESH_SECONDS)] if size else []
+    return [*chosen, *sizes]
+
+
+class SharedLinks:
+    """Middleware that removes the parameter `from` that WeChat adds to a shared link. Our own pages have a filter with
+    the same name."""
+
+    _ADDED = frozenset((b"from=singlemessage", b"from=groupmessage", b"from=timeline"))
+
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] == "http" and b"from=" in scope["query_string"] and not scope["path"].startswith("/api/"):
+            pairs = scope["query_string"].split(b"&")
+            scope["query_string"] = b"&".join(pair for pair in pairs if pair not in self._ADDED)
+        await self._app(scope, receive, send)
+
+
+class BackToForm:
+    """Middleware that brings people back to a form that could not be sent, with what they have typed. The address of a
+    request names the unsent form, and this class adds the name to all redirects until the form's page is reached.
+
+    The page of an error also has a button that leads back to the form. It posts what was typed to the form's own page.
+    This class turns the post into a GET for the page, so that it only shows the form and files nothing.
+    """
+
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        named = Request(scope).query_params.get(form_recovery.PARAMETER) if scope["type"] == "http" else None
+        is_back = named == form_recovery.BACK and scope["method"] == "POST"
+        if named is None or not (is_back or scope["method"] == "GET"):
+            await self._app(scope, receive, send)
+            return
+        sent_to = Request(scope).query_params.get(form_recovery.SENT_TO, "")
+        if is_back:
+            await form_recovery.read(Request(scope, receive))
+
+        async def send_on(message: Message) -> None:
+            if message["type"] == "http.response.start" and message["status"] == 303:
+                headers = MutableHeaders(scope=message)
+                if not headers["location"].startswith(TO_SIGN_IN):
+                    headers["location"] = form_recovery.address_with(headers["location"], named, sent_to)
+                    # RFC 9110, section 15.4.8: after a 307, the browser posts the same data again
+                    message["status"] = 307 if is_back else 303
+            await send(message)
+
+        await self._app({**scope, "method": "GET"}, receive, send_on)
+
+
+class FaultBarrier:
+    """Middleware that catches every error that nothing else has caught. The log has the whole error, and the answer
+    shows nothing of it."""
+
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        has_begun = False
+
+        async def send_noting(message: Message) -> None:
+            nonlocal has_begun
+            has_begun = True
+            await send(message)
+
+        try:
+            await self._app(scope, receive, send_noting)
+        except Exception:
+            if scope["type"] != "http" or has_begun:
+                raise
+            log.exception("%s %s failed", scope["method"], shown_path(scope))
+            await answer(Request(scope), INTERNAL)(scope, receive, send)

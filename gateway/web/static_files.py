@@ -1,0 +1,55 @@
+"""Serves style sheets, scripts and drawings as files that browsers may keep."""
+
+from __future__ import annotations
+
+import os
+from typing import Any
+
+from starlette.middleware.gzip import GZipMiddleware
+from starlette.responses import Response
+from starlette.staticfiles import StaticFiles
+from starlette.types import ASGIApp, Scope
+
+from gateway.web.templates import STATIC, version_of
+
+FOR_A_YEAR = "public, max-age=31536000, immutable"
+"""For a file whose link contains its version (`kept` in `gateway/web/templates.py`). A changed file gets a new
+address, so browsers may keep these files forever."""
+FOR_A_DAY = "public, max-age=86400"
+ASK_AGAIN = "no-cache"
+"""For a file that was asked for by another version: a page of the former release is still open, or a page of the next
+release has asked this gateway during an upgrade. If browsers kept the answer, it would spoil all later pages."""
+
+_VERSIONED = (".css", ".js")
+
+
+class _Files(StaticFiles):
+    def get_path(self, scope: Scope) -> str:
+        path = super().get_path(scope)
+        version, _, file = path.partition(os.sep)
+        if not version.startswith("v-"):
+            return path
+        scope["asked_version"] = version.removeprefix("v-")
+        return file
+
+    def file_response(
+        self, full_path: Any, stat_result: os.stat_result, scope: Scope, status_code: int = 200
+    ) -> Response:
+        response = super().file_response(full_path, stat_result, scope, status_code)
+        file = self.get_path(scope)
+        if scope.get("asked_version") == version_of(file):
+            response.headers["Cache-Control"] = FOR_A_YEAR
+        else:
+            # the former release had the version behind a question mark
+            is_another = "asked_version" in scope or scope["query_string"] or file.endswith(_VERSIONED)
+            response.headers["Cache-Control"] = ASK_AGAIN if is_another else FOR_A_DAY
+        return response
+
+
+def files() -> ASGIApp:
+    """Return an application that serves the static files, compressed, since they are most of what a first visit loads.
+
+    Pages are not compressed: somebody who can add words to a page and measure its length could guess what else is on
+    it.
+    """
+    return GZipMiddleware(_Files(directory=STATIC))
