@@ -79,7 +79,7 @@ lock: setup ## resolve the locked requirements anew (ARGS=--upgrade takes newer 
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/node.lock deploy/setup/node.in
 
 pin: setup ## pin the images of others by their present digests; needs docker and a way to the registries
-	@$(BIN)/python -m deploy.pinning
+	@$(BIN)/python -m deploy.pin_images
 
 setup:
 	@sh deploy/setup/setup.sh

@@ -22,31 +22,31 @@ from psycopg2.extensions import set_wait_callback
 from psycopg2.extras import wait_select
 
 from bench import (
-    acts,
-    at_scale,
-    backlog,
-    busiest_hour,
+    action_costs,
     capacity,
-    catalogue,
-    consumer,
-    cost,
+    catalogue_search,
+    citizen_pages,
+    consumer_throughput,
     costs_file,
-    idle,
-    latency,
+    event_latency,
+    filing_cost,
+    large_database,
     logins,
-    messages,
-    others,
-    own_pages,
-    rates,
-    ratings,
-    relay,
-    restores,
-    tokens,
-    webhooks,
+    notifications,
+    peak_hour,
+    rating_statistics,
+    relay_throughput,
+    restore_time,
+    startup_and_idle,
+    subscriber_backlog,
+    throughput,
+    token_verification,
+    webhook_latency,
 )
 from bench.released.compare import ROUNDS, report_released
-from bench.released.measures import MEASURES
-from bench.table import Figure, Table
+from bench.released.measurements import MEASURES
+from bench.support import cpu_contention
+from bench.support.results_table import Figure, Table
 from onehall.local.platform import Platform
 from onehall.local.state import State
 from tests.platforms import fresh
@@ -62,7 +62,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="make bench", description=__doc__)
     parser.add_argument("parts", nargs="*", help=f"only these parts: {', '.join(PARTS)}")
     parser.add_argument("--rounds", type=int, default=ROUNDS, help="how many rounds `released` has (%(default)s)")
-    parser.add_argument("--cases", type=int, default=at_scale.MANY, help="how many cases `scale` has (%(default)s)")
+    parser.add_argument(
+        "--cases", type=int, default=large_database.MANY, help="how many cases `scale` has (%(default)s)"
+    )
     parser.add_argument("--only", choices=MEASURES, help="measure only this in `released`")
     arguments = parser.parse_args()
     parts = arguments.parts or [name for name in PARTS if name not in ON_REQUEST]
@@ -70,8 +72,8 @@ def main() -> None:
         parser.error(f"no such part: {', '.join(sorted(unknown))}")
     if arguments.rounds < 1:
         parser.error("at least one round is needed")
-    if arguments.cases < at_scale.FEW:
-        parser.error(f"at least {at_scale.FEW} cases are needed")
+    if arguments.cases < large_database.FEW:
+        parser.error(f"at least {large_database.FEW} cases are needed")
     reports = PARTS | {
         "scale": partial(report_scale, cases=arguments.cases),
         "released": partial(report_released, port=PORT, rounds=arguments.rounds, only=arguments.only),
@@ -97,7 +99,7 @@ def report_rules(table: Table, state: Path) -> None:
 def report_start(table: Table, state: Path) -> None:
     def figures() -> Iterator[Figure]:
         with fresh(state / "bench", PORT) as platform:
-            measured = idle.measure(platform)
+            measured = startup_and_idle.measure(platform)
         yield Figure("make up on a machine that is set up", f"{measured.start:.1f} s", "12 s")
         yield Figure("the same for the first time, which makes the databases", f"{measured.first_start:.1f} s")
         yield Figure("the idle platform's CPU, of one core", f"{measured.cpu:.1%}", "5 %")
@@ -128,7 +130,7 @@ def report_platform(table: Table, state: Path) -> None:
         table.fill("webhooks", 900, lambda: webhook_figures(platform, ca))
 
 
-def report_scale(table: Table, state: Path, cases: int = at_scale.MANY) -> None:
+def report_scale(table: Table, state: Path, cases: int = large_database.MANY) -> None:
     table.fill(f"{cases:,} cases", 3600, lambda: scale_figures(state, cases))
 
 
@@ -172,16 +174,16 @@ def _has_costs(table: Table, state: Path, costs: dict[str, Any]) -> bool:
 
 
 def token_figures() -> Iterator[Figure]:
-    checked, remembered = tokens.measure()
+    checked, remembered = token_verification.measure()
     yield Figure("access tokens checked in a second of one core", f"{checked:,.0f}", "5,000")
     yield Figure("the same of tokens seen before", f"{remembered:,.0f}")
     yield Figure("one password hash (argon2id), CPU", f"{logins.measure_hash():.0f} ms")
 
 
 def catalogue_figures() -> Iterator[Figure]:
-    late, count = catalogue.measure_search()
+    late, count = catalogue_search.measure_search()
     yield Figure(f"search among {count:,} service items, 95th percentile", f"{late:.1f} ms", "20 ms")
-    right, circle = catalogue.measure_proofs()
+    right, circle = catalogue_search.measure_proofs()
     yield Figure("proofs of 10,000 service items checked", f"{right:.2f} s", "2 s")
     yield Figure("the same where they are one circle", f"{circle:.2f} s", "2 s")
 
@@ -198,7 +200,7 @@ def start_all(platform: Platform) -> tuple[Figure, ...]:
 
 
 def relay_figures(platform: Platform) -> Iterator[Figure]:
-    raw, relayed, burdened = relay.measure(platform)
+    raw, relayed, burdened = relay_throughput.measure(platform)
     yield Figure(
         f"relay over a raw pika publisher ({relayed:,.0f}/{raw:,.0f} a second)", f"{relayed / raw:.2f}", "0.70"
     )
@@ -206,14 +208,18 @@ def relay_figures(platform: Platform) -> Iterator[Figure]:
 
 
 def consumer_figures(platform: Platform) -> Iterator[Figure]:
-    handled, bare = consumer.measure(platform)
+    handled, bare = consumer_throughput.measure(platform)
     name = f"consumer with inbox over a bare one ({handled:,.0f}/{bare:,.0f} a second)"
     yield Figure(name, f"{handled / bare:.2f}", "0.50")
 
 
 def item_figures(platform: Platform) -> Iterator[Figure]:
-    yield Figure("a district's list of service items imported", f"{catalogue.measure_import(platform):.1f} s", "5 s")
-    yield Figure("search over the API, 95th percentile", f"{catalogue.measure_requests(platform):.1f} ms", "20 ms")
+    yield Figure(
+        "a district's list of service items imported", f"{catalogue_search.measure_import(platform):.1f} s", "5 s"
+    )
+    yield Figure(
+        "search over the API, 95th percentile", f"{catalogue_search.measure_requests(platform):.1f} ms", "20 ms"
+    )
 
 
 def capacity_figures(platform: Platform) -> Iterator[Figure]:
@@ -221,7 +227,7 @@ def capacity_figures(platform: Platform) -> Iterator[Figure]:
 
 
 def rate_figures(platform: Platform) -> Iterator[Figure]:
-    measured = rates.measure(platform, capacity.share(platform, 1, seconds=15).count)
+    measured = throughput.measure(platform, capacity.share(platform, 1, seconds=15).count)
     for name, rate, aim in (
         ("filings, mails out,", measured.filings, "0.20"),
         ("logins of five requests", measured.logins, "0.20"),
@@ -231,16 +237,16 @@ def rate_figures(platform: Platform) -> Iterator[Figure]:
 
 
 def message_figures(platform: Platform) -> Iterator[Figure]:
-    empty, mail, code = messages.measure_single(platform)
+    empty, mail, code = notifications.measure_single(platform)
     yield Figure(f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", f"{mail / empty:.0f}", "20")
     yield Figure(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", f"{code / empty:.0f}", "40")
-    sent, bare = messages.measure_mails(platform)
+    sent, bare = notifications.measure_mails(platform)
     name = f"mails over a smtplib loop with as many connections ({sent:,.0f}/{bare:,.0f} a second)"
     yield Figure(name, f"{sent / bare:.2f}", "0.50")
 
 
 def page_figures(platform: Platform) -> Iterator[Figure]:
-    empty, pages = own_pages.measure(platform)
+    empty, pages = citizen_pages.measure(platform)
     for name, spent in pages.items():
         yield Figure(
             f"{name} of a citizen with 1,000 over an empty call ({spent:.0f}/{empty:.1f} ms)",
@@ -251,32 +257,32 @@ def page_figures(platform: Platform) -> Iterator[Figure]:
 
 def latency_figures(platform: Platform) -> Iterator[Figure]:
     load = capacity.share(platform, STEADY, seconds=20)
-    median, late = latency.measure(platform, load)
+    median, late = event_latency.measure(platform, load)
     yield Figure(f"commit to department, median at {load.rate:.0f} filings a second", f"{median:.1f} ms", "10 ms")
     yield Figure("commit to department, 99th percentile", f"{late:.1f} ms", "50 ms")
 
 
 def subscriber_figures(platform: Platform) -> Iterator[Figure]:
-    median, late = latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
+    median, late = event_latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
     yield Figure("the same with ten subscribers, median", f"{median:.1f} ms", "10 ms")
     yield Figure("the same with ten subscribers, 99th percentile", f"{late:.1f} ms", "50 ms")
 
 
 def backlog_figures(platform: Platform) -> Iterator[Figure]:
-    median, late = backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
+    median, late = subscriber_backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
     yield Figure("the same with another 100,000 events behind, over without", f"{median:.2f}", "1.10")
     yield Figure("the same, 99th percentiles", f"{late:.2f}", "1.50")
 
 
 def webhook_figures(platform: Platform, ca: trustme.CA) -> Iterator[Figure]:
     rare, steady = (capacity.share(platform, part, seconds=20) for part in (1 / 40, 1 / 15))
-    median, ratio = webhooks.measure(platform, ca, rare, steady)
+    median, ratio = webhook_latency.measure(platform, ca, rare, steady)
     yield Figure("commit to webhook, median when idle", f"{median:.1f} ms", "50 ms")
     yield Figure("95th percentile of nine webhooks, the tenth dead over alive", f"{ratio:.2f}", "1.10")
 
 
 def cost_figures(platform: Platform) -> Iterator[Figure]:
-    measured = cost.measure(platform)
+    measured = filing_cost.measure(platform)
     yield Figure("a filing with its mail, CPU of all processes", f"{sum(measured.cpu.values()):.1f} ms")
     for name, spent in sorted(measured.cpu.items(), key=lambda item: -item[1]):
         yield Figure(f"  {name}", f"{spent:.1f} ms")
@@ -287,39 +293,41 @@ def cost_figures(platform: Platform) -> Iterator[Figure]:
 
 def quiet_figures(state: State) -> tuple[Figure, ...]:
     """Look for a moment whether the machine has anything else to do, before much is measured in vain."""
-    with others.none_else(state):
+    with cpu_contention.none_else(state):
         time.sleep(5)
     return ()
 
 
 def act_figures(platform: Platform, costs: dict[str, Any]) -> Iterator[Figure]:
-    with others.none_else(platform.state):
-        costs |= acts.measure(platform)
+    with cpu_contention.none_else(platform.state):
+        costs |= action_costs.measure(platform)
     for act, spent in costs["milliseconds"].items():
         yield Figure(f"{act}, CPU of all processes", f"{sum(spent.values()):.0f} ms")
 
 
 def peak_figures(platform: Platform, costs: dict[str, Any]) -> Iterator[Figure]:
-    people, enough, half = busiest_hour.measure(platform, costs)
+    people, enough, half = peak_hour.measure(platform, costs)
     yield Figure(
-        f"answered within a second, {people:,} people, {busiest_hour.CORES} cores as computed", f"{enough:.0%}", "95 %"
+        f"answered within a second, {people:,} people, {peak_hour.CORES} cores as computed", f"{enough:.0%}", "95 %"
     )
     yield Figure("the same with half of the cores, which are too few", f"{half:.0%}")
 
 
 def restore_figures(state: Path, costs: dict[str, Any]) -> Iterator[Figure]:
     costs["restored"] = {}
-    for cases, restored in restores.measure(state, PORT):
+    for cases, restored in restore_time.measure(state, PORT):
         costs["restored"][cases] = asdict(restored)
         seconds = restored.databases + restored.files + restored.start
         yield Figure(f"{cases:,} cases with documents restored and started", f"{seconds:.0f} s")
 
 
 def scale_figures(state: Path, cases: int) -> Iterator[Figure]:
-    measured = at_scale.measure(state, PORT, cases)
+    measured = large_database.measure(state, PORT, cases)
     for name, (before, late) in measured.reads.items():
-        figure = f"{name}, {cases:,} cases over {at_scale.FEW:,} ({late:.1f}/{before:.1f} ms)"
-        yield Figure(figure, f"{late / before:.2f}", f"{at_scale.AIMS[name]:.2f}" if name in at_scale.AIMS else "-")
+        figure = f"{name}, {cases:,} cases over {large_database.FEW:,} ({late:.1f}/{before:.1f} ms)"
+        yield Figure(
+            figure, f"{late / before:.2f}", f"{large_database.AIMS[name]:.2f}" if name in large_database.AIMS else "-"
+        )
     none, many = measured.filings
     yield Figure(f"filings, {cases:,} cases over none ({many:,.0f}/{none:,.0f} a second)", f"{many / none:.2f}", "1.00")
 
@@ -327,7 +335,7 @@ def scale_figures(state: Path, cases: int) -> Iterator[Figure]:
 def rating_figures(state: Path) -> Iterator[Figure]:
     with fresh(state / "bench", PORT) as platform:
         platform.up_servers()
-        measured = ratings.measure(platform)
+        measured = rating_statistics.measure(platform)
     for name, (few, many) in measured.items():
         yield Figure(f"{name}, 1,000,000 ratings over 1,000 ({many:.1f}/{few:.1f} ms)", f"{many / few:.2f}", "1.10")
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from functools import cache
 
-from bench.filings import file_many, prepare
+from bench.support.filings import file_many, prepare
 from onehall.local.platform import Platform
 
 CONNECTIONS = 8

@@ -13,9 +13,9 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 import httpx2
 from authlib.oauth2.rfc7636 import create_s256_code_challenge
 
-from bench.http_load import FORM, Connection, Request
-from cli.demo import PASSWORD
-from cli.oidc import authorize
+from bench.support.http_load import FORM, Connection, Request
+from cli.demo.oidc_client import authorize
+from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
 from services.identity import passwords
 from tests.people import APP

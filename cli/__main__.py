@@ -10,7 +10,7 @@ from importlib.util import find_spec
 import click
 
 from chassis.util.startup_tuning import loading
-from cli.outages import is_of_another_release, unavailable
+from cli.common.outage_messages import is_of_another_release, unavailable
 from contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
 from contracts.installed import require_one_package
 from contracts.release import describe
@@ -20,26 +20,26 @@ LOCAL = "onehall.local.__main__"
 """The module with the commands that run a platform on this machine. They need packages that production does without."""
 MODULES = {
     **dict.fromkeys(("run", "up", "down", "status", "backup", "restore", "restart"), LOCAL),
-    "agreement": "cli.agreements",
-    "audit": "cli.audit",
+    "agreement": "cli.commands.agreements",
+    "audit": "cli.commands.audit_log",
     "bundle": "cli.offline.command",
-    "case": "cli.cases",
-    "catalogue": "cli.catalogue",
-    "changes": "cli.changes",
-    "client": "cli.clients",
-    "delivery": "cli.deliveries",
-    "demo": "cli.demos",
-    "doctor": "cli.doctor",
-    "events": "cli.events",
-    "key": "cli.keys",
+    "case": "cli.commands.cases",
+    "catalogue": "cli.commands.catalogue",
+    "changes": "cli.commands.change_log",
+    "client": "cli.commands.clients",
+    "delivery": "cli.commands.deliveries",
+    "demo": "cli.demo.command",
+    "doctor": "cli.doctor.command",
+    "events": "cli.commands.events",
+    "key": "cli.commands.keys",
     "offline": "cli.offline.command",
-    "partner": "cli.partners",
-    "registry": "cli.registries",
-    "size": "cli.sizing",
-    "source": "cli.sources",
-    "subscription": "cli.agreements",
-    "upstream": "cli.upstreams",
-    "user": "cli.users",
+    "partner": "cli.commands.partners",
+    "registry": "cli.commands.registries",
+    "size": "cli.sizing.command",
+    "source": "cli.commands.evidence_sources",
+    "subscription": "cli.commands.agreements",
+    "upstream": "cli.commands.external_logins",
+    "user": "cli.commands.users",
 }
 
 

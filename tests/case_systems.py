@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import httpx2
 
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from tests.people import People
 
 OFFICIAL = {"id": "8017", "name": "欧阳明"}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
-from onehall.local import seal_authority
+from onehall.local.fakes import certificate_authority
 from tests.debian_servers import require_command
 
 
@@ -16,7 +16,7 @@ def checked(document: bytes, authority: Path, folder: Path) -> str:
     trusted, file = f"sql:{folder}", folder / "document.pdf"
     file.write_bytes(document)
     if not (folder / "cert9.db").exists():
-        root = ["-A", "-n", "root", "-t", "C,C,C", "-i", str(authority / f"{seal_authority.ROOT}.pem")]
+        root = ["-A", "-n", "root", "-t", "C,C,C", "-i", str(authority / f"{certificate_authority.ROOT}.pem")]
         for arguments in (["-N", "--empty-password"], root):
             subprocess.run(["certutil", "-d", trusted, *arguments], check=True, capture_output=True)
     told = subprocess.run(["pdfsig", "-nssdir", trusted, str(file)], check=False, capture_output=True, text=True)

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 import httpx2
 from playwright.sync_api import Browser, Page, ViewportSize
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from tests import accessibility
 from tests.processes import SLOW
 from tests.support.e2e.pages import AS_PAGE, QUICK, visiting

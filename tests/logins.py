@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import httpx2
 
-from onehall.local.logins import Answered, Asked
+from onehall.local.fakes.external_logins import Answered, Asked
 
 
 def transport_of(answer: Callable[[Asked], Answered]) -> httpx2.MockTransport:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from cli.kept_mails import KeptMails
+from cli.demo.mailbox import KeptMails
 from onehall.local.platform import Platform
 
 

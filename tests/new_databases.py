@@ -18,7 +18,7 @@ import services
 from chassis import migrate
 from contracts.topology import SERVICES
 from onehall.local import database
-from onehall.local.report import wait_until
+from onehall.local.console import wait_until
 from onehall.local.state import State
 
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
 from tests.processes import wait_until
 from tests.web_driver import SECONDS, Driver, Fault, driving

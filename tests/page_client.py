@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 import httpx2
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 
 
 @contextmanager

@@ -11,8 +11,8 @@ from typing import Any
 import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
-from cli.demo import ITEM, PASSWORD, SECRET
-from cli.oidc import Client, SignInFailed, sign_in
+from cli.demo.oidc_client import Client, SignInFailed, sign_in
+from cli.demo.stories import ITEM, PASSWORD, SECRET
 from onehall.local.platform import Platform
 from tests.processes import SLOW, wait_until
 from tests.unit.files import picture

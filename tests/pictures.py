@@ -12,7 +12,7 @@ from pathlib import Path
 from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Browser, Page, sync_playwright
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from tests.accessibility import PHONE, WIDE
 from tests.browsers import ARGUMENTS, CHROMIUM
 from tests.command_line import run_command

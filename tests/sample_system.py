@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 import httpx2
 import psycopg2
 
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from onehall.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM
 from tests.people import People

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from cli.kept_mails import KeptMail, KeptMails
+from cli.demo.mailbox import KeptMail, KeptMails
 from onehall.local.state import State
 
 

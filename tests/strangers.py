@@ -13,8 +13,8 @@ from typing import IO, Any
 
 import httpx2
 
-from cli.demo import PASSWORD
-from cli.oidc import authorize
+from cli.demo.oidc_client import authorize
+from cli.demo.stories import PASSWORD
 from gateway.styles.node import node
 from tests.node import MODULES
 from tests.processes import SLOW

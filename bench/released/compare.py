@@ -8,11 +8,11 @@ from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
-from bench.released.measures import MEASURES, TURNS, Measure, rest
-from bench.released.people import NEW_CITIZENS
+from bench.released.measurements import MEASURES, TURNS, Measure, rest
 from bench.released.ratios import ENOUGH, Quantity, Rounds, Turn
+from bench.released.users import NEW_CITIZENS
 from bench.released.versions import LONGEST_SET_UP, LONGEST_STOP, TODAY, Version, all_versions
-from bench.table import Figure, Table
+from bench.support.results_table import Figure, Table
 
 ROUNDS = 5
 LONGEST_SILENCE = 30

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from onehall.local.environment import is_ours
-from onehall.local.postgres_programs import PROGRAMS
+from onehall.local.postgres_binaries import PROGRAMS
 from onehall.local.state import ROOT, State
 
 RELEASED = ("11ca28c", "f795713", "235fa0e", "761f833")

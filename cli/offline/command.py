@@ -16,11 +16,11 @@ from pathlib import Path
 import click
 
 from chassis.util.state_folder import CHECKOUT
-from cli.offline import composed, debian, sums, wheels
-from cli.offline.making import MACHINES, Making, NotFetched
+from cli.offline import checksums, compose_images, debian_packages, wheels
+from cli.offline.fetch_helpers import MACHINES, Making, NotFetched
 
 SCRIPTS = "deploy/offline"
-ON_DEBIAN = {f"debian-{version}": version for version in debian.RELEASES}
+ON_DEBIAN = {f"debian-{version}": version for version in debian_packages.RELEASES}
 COMPOSE = "compose"
 WAYS = (*ON_DEBIAN, COMPOSE)
 
@@ -60,7 +60,7 @@ def offline(directory: Path, ways: tuple[str, ...], architecture: str | None) ->
     finally:
         shutil.rmtree(new, ignore_errors=True)
     click.echo(f"{directory} is complete. Its README.md says how to go on.")
-    click.echo(f"To see on the other machine that it is this folder: sha256sum {sums.NAME} prints\n{digest}")
+    click.echo(f"To see on the other machine that it is this folder: sha256sum {checksums.NAME} prints\n{digest}")
 
 
 bundle = click.Command("bundle", callback=offline.callback, params=offline.params, help="Another name for `offline`.")
@@ -84,7 +84,7 @@ def _make(making: Making, ways: tuple[str, ...]) -> str:
         shutil.copyfile(changelog, making.folder / changelog.name)
     shutil.copytree(making.checkout / "docs", making.folder / "docs")
     (making.folder / "architecture").write_text(f"{making.architecture}\n")
-    return sums.write(making.folder)
+    return checksums.write(making.folder)
 
 
 def _steps(making: Making, wanted: set[str]) -> list[Step]:
@@ -92,10 +92,10 @@ def _steps(making: Making, wanted: set[str]) -> list[Step]:
     steps = [Step("OneHall", on_debian, partial(wheels.build, making))] if on_debian else []
     for way in sorted(on_debian):
         version = ON_DEBIAN[way]
-        steps.append(Step(f"packages of Debian {version}", {way}, partial(debian.fetch, making, version)))
+        steps.append(Step(f"packages of Debian {version}", {way}, partial(debian_packages.fetch, making, version)))
         name = f"packages of Python {wheels.PYTHONS[version]}"
         steps.append(Step(name, {way}, partial(wheels.fetch, making, version)))
-    return [*steps, Step("images", {COMPOSE}, partial(composed.fetch, making))] if COMPOSE in wanted else steps
+    return [*steps, Step("images", {COMPOSE}, partial(compose_images.fetch, making))] if COMPOSE in wanted else steps
 
 
 def _fetch_all(steps: list[Step], folder: Path) -> set[str]:

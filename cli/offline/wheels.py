@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from importlib.metadata import PackageNotFoundError, requires
 from pathlib import Path
 
-from cli.offline.making import MACHINES, Making, NotFetched, run
+from cli.offline.fetch_helpers import MACHINES, Making, NotFetched, run
 
 PYTHONS = {"12": "3.11", "13": "3.13"}
 """The version of Python, by the version of Debian."""

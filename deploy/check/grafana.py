@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from deploy.check.prometheus import known_metrics, query_faults
+from deploy.grafana.dashboard_json import COMMAND, FILE, dashboard
 from deploy.grafana.panels import queries
-from deploy.grafana.writing import COMMAND, FILE, dashboard
 
 
 def faults(root: Path) -> Iterator[str]:

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Final
 
 from contracts.topology import SERVICES, processes
-from deploy.check.network_drawing import draw
-from deploy.check.network_ways import ways
+from deploy.check.network_connections import ways
+from deploy.check.network_diagram import draw
 
 ROOT: Final = Path(__file__).resolve().parents[2]
 PAGE: Final = Path("docs", "planning.md")

@@ -20,7 +20,7 @@ from pydantic_settings import BaseSettings
 
 from chassis.config.settings import ProcessSettings, Settings
 from chassis.webhooks.settings import WebhookSettings
-from cli.platform import OperatorSettings
+from cli.common.platform import OperatorSettings
 from contracts.topology import SERVICES, Process, processes
 from services.cases.registries.settings import RegistrySettings
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from deploy.grafana.writing import FILE, dashboard
+from deploy.grafana.dashboard_json import FILE, dashboard
 
 if __name__ == "__main__":
     (Path(__file__).resolve().parents[2] / FILE).write_text(dashboard())

@@ -1,1 +1,1 @@
-../../onehall/local/virus_scanner.py
+../../onehall/local/fakes/virus_scanner.py

@@ -17,15 +17,15 @@ from importlib.util import find_spec
 from itertools import chain
 from pathlib import Path
 
-from deploy.setup import debian, environment, programs
-from deploy.setup.alone import alone
+from deploy.setup import binaries, debian, environment
+from deploy.setup.build_stamps import MadeFrom
 from deploy.setup.debian import FOR_CHAOS
 from deploy.setup.environment import PYTHON
-from deploy.setup.made_from import MadeFrom
+from deploy.setup.setup_lock import alone
 from deploy.setup.steps import StepFailed, Steps
-from onehall.local.broker_programs import BrokerMissing
-from onehall.local.postgres_programs import version_of_data
-from onehall.local.report import Failure
+from onehall.local.broker_binaries import BrokerMissing
+from onehall.local.console import Failure
+from onehall.local.postgres_binaries import version_of_data
 
 NO_VENV = "Python's venv is missing; install it: apt-get install python3-venv"
 
@@ -93,9 +93,9 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
             beside.create_task(provide_programs(steps, servers, optional))
         beside.create_task(provide_packages(steps, with_npm=bool(purpose)))
     if debian.lacks_database(data):
-        await programs.provide_database(steps, version_of_data(data))
+        await binaries.provide_database(steps, version_of_data(data))
     if purpose == FOR_CHAOS:
-        await programs.provide_geckodriver(steps)
+        await binaries.provide_geckodriver(steps)
 
 
 async def provide_programs(steps: Steps, servers: tuple[str, ...], tools: list[tuple[str, ...]]) -> None:
@@ -129,13 +129,13 @@ async def provide_packages(steps: Steps, *, with_npm: bool) -> None:
             beside.create_task(compile_packages(steps))
         lacking = [each for each in (*MADE, *((TEST_MODULES,) if with_npm else ())) if not each.is_current()]
         if lacking:
-            await programs.provide_node(steps)
+            await binaries.provide_node(steps)
         for each in lacking:
             beside.create_task(make(steps, each))
 
 
 async def compile_packages(steps: Steps) -> None:
-    await steps.run("imports", "compiling what the platform imports", PYTHON, "-m", "deploy.setup.first_import")
+    await steps.run("imports", "compiling what the platform imports", PYTHON, "-m", "deploy.setup.precompile")
 
 
 async def make(steps: Steps, lacking: Made) -> None:

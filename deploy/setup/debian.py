@@ -14,8 +14,8 @@ from chassis.util import libheif
 from contracts.topology import SERVICES
 from deploy.setup.environment import FOLDER
 from deploy.setup.steps import Steps
-from onehall.local.broker_programs import BrokerMissing, find_program
-from onehall.local.postgres_programs import find_programs, version_of_data
+from onehall.local.broker_binaries import BrokerMissing, find_program
+from onehall.local.postgres_binaries import find_programs, version_of_data
 
 BROKER = ("rabbitmq-server",)
 DATABASE = ("postgresql",)

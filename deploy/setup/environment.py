@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from deploy.setup.made_from import MadeFrom
+from deploy.setup.build_stamps import MadeFrom
 from deploy.setup.pip_settings import uv_environment
 from deploy.setup.steps import StepFailed, Steps
 

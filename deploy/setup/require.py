@@ -5,8 +5,8 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from deploy.setup.alone import is_being_set_up
 from deploy.setup.environment import MADE_FROM
+from deploy.setup.setup_lock import is_being_set_up
 
 RUNNING = "set-up is running; try again when it is done"
 UNFINISHED = "not set up yet; `make setup` does it"

@@ -17,7 +17,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO
 
-from onehall.local.report import Failure
+from onehall.local.console import Failure
 
 BETWEEN_SIGNS = 20
 """After every period of this many seconds, the names of the running steps are printed."""

@@ -18,14 +18,14 @@ from typing import Any, NoReturn
 import click
 
 from chassis.util.state_folder import state_folder
-from cli.language import say
+from cli.common.i18n import say
 from contracts.topology import process_of
 from onehall.local.backup import SECRETS, back_up, put_back
+from onehall.local.console import Failure
+from onehall.local.crash_watch import watch
 from onehall.local.platform import Platform
-from onehall.local.report import Failure
 from onehall.local.state import ROOT, State, replicas_in
 from onehall.local.status import addresses, for_case_systems, for_departments, notes, table
-from onehall.local.watch import watch
 
 ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 

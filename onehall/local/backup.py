@@ -21,10 +21,10 @@ from pathlib import Path
 from typing import Any
 
 from contracts.release import commit
-from onehall.local import database, stored_files
+from onehall.local import database, file_backup
+from onehall.local.console import Failure, wait_until
 from onehall.local.platform import Platform
-from onehall.local.postgres_programs import version_of_data
-from onehall.local.report import Failure, wait_until
+from onehall.local.postgres_binaries import version_of_data
 
 FORMAT = 1
 NUMBERS_SKIPPED = 100_000
@@ -58,7 +58,7 @@ def back_up(platform: Platform, folder: Path) -> tuple[str, list[str]]:
         _copy_databases(platform, folder / _DATABASES)
         # copy the files after the databases, which refer to them
         lost = (
-            stored_files.copy(platform.state.files, folder / _FILES, *_administration(platform))
+            file_backup.copy(platform.state.files, folder / _FILES, *_administration(platform))
             if platform.state.files.exists()
             else []
         )
@@ -119,7 +119,7 @@ def put_back(platform: Platform, folder: Path) -> tuple[str, Path | None]:
             cursor.execute("SELECT setval('case_serial', last_value + %s) FROM case_serial", [NUMBERS_SKIPPED])
             if state.files.exists():
                 with phase(FILES_COMPARED):
-                    stored_files.remove_unnamed(state.files, *_administration(platform))
+                    file_backup.remove_unnamed(state.files, *_administration(platform))
     except BaseException:
         # the disk may be full, for example. Bring the former data back, because otherwise the next start would create
         # new, empty databases

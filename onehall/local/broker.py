@@ -17,9 +17,9 @@ from pika.exceptions import AMQPError, ProbableAuthenticationError
 from chassis import broker_definitions
 from contracts.broker_accounts import MESSAGE_BYTES, Account, accounts
 from contracts.topology import ACKNOWLEDGE_SECONDS
-from onehall.local.broker_programs import find_program
+from onehall.local.broker_binaries import find_program
+from onehall.local.console import Failure
 from onehall.local.environment import broker_password
-from onehall.local.report import Failure
 from onehall.local.state import State
 
 CHANNELS = "channel_max = 1024"

@@ -16,8 +16,8 @@ import psycopg2
 import psycopg2.extensions
 from psycopg2 import sql
 
-from onehall.local.postgres_programs import find_program, version_of, version_of_data
-from onehall.local.report import Failure
+from onehall.local.console import Failure
+from onehall.local.postgres_binaries import find_program, version_of, version_of_data
 from onehall.local.state import State
 
 ADMINISTRATOR = "postgres"

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from contracts import broker_accounts
 from contracts.topology import SERVICES
-from onehall.local import evidence_registers, registry, seal_service, sms_provider
+from onehall.local.fakes import evidence_registries, population_registry, seal_service, sms_provider
 from onehall.local.state import State
 
 HOST = "127.0.0.1"
@@ -155,12 +155,12 @@ def make_environment(
         "ONEHALL_LETTERS": "true",
         "ONEHALL_PLACE_NAME": _PLACE,
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
-        "ONEHALL_REGISTRY_CLIENT_SECRET": registry.CLIENT_SECRET,
+        "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
         # the address of the demo's registers of evidence, which `onehall demo seed` saves in the database
         "ONEHALL_DEMO_REGISTERS_URL": f"http://{HOST}:{ports['registry']}",
         # the address of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects
         "ONEHALL_DEMO_LOGINS_URL": f"http://{HOST}:{ports['logins']}",
-        "ONEHALL_EVIDENCE_SECRETS": evidence_registers.SECRETS,
+        "ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS,
         "ONEHALL_SEAL_URL": f"http://{HOST}:{ports['seals']}",
         "ONEHALL_SEAL_SECRET": seal_service.SECRET,
         # Authlib refuses OAuth over plain HTTP without this variable. It is set only for a local platform, where

@@ -15,7 +15,8 @@ from typing import Any
 
 from contracts import broker_accounts
 from contracts.topology import SERVICES
-from onehall.local import broker, database, health, watching
+from onehall.local import broker, database, health_check, monitoring
+from onehall.local.console import Failure, Stopwatch, Tell, silent, wait_until
 from onehall.local.environment import (
     NONE_IF_EMPTY,
     SET_BY_YOU,
@@ -26,8 +27,11 @@ from onehall.local.environment import (
     uses_private_broker,
     write_environment,
 )
-from onehall.local.needs import all_needs
-from onehall.local.programs import (
+from onehall.local.process_environment import all_needs
+from onehall.local.readiness import await_ready
+from onehall.local.state import ROOT, State, ports_for
+from onehall.local.supervision import Supervisor, supervisor_process
+from onehall.local.supervisor_config import (
     BROKER,
     DATABASE,
     RELAYS,
@@ -36,10 +40,6 @@ from onehall.local.programs import (
     before_broker,
     supervisor_configuration,
 )
-from onehall.local.readiness import await_ready
-from onehall.local.report import Failure, Stopwatch, Tell, silent, wait_until
-from onehall.local.state import ROOT, State, ports_for
-from onehall.local.supervision import Supervisor, supervisor_process
 
 
 class Platform:
@@ -187,8 +187,8 @@ class Platform:
 
     def is_ready(self, program: Program) -> bool:
         if program.ready:
-            return health.answers(program.port, program.ready)
-        if not health.accepts(program.port):
+            return health_check.answers(program.port, program.ready)
+        if not health_check.accepts(program.port):
             return False
         if program.stage == DATABASE:
             return database.answers(program.port, self.secret["database"])
@@ -199,9 +199,9 @@ class Platform:
         settings that the user has given to one of the two platforms count, so generated values are left out."""
         values = self._values() ^ other._values()
         changed = {name for _, name, _ in values} & (self._settings.keys() | other._settings.keys())
-        if watching.is_wanted(self._given) != watching.is_wanted(other._given):
+        if monitoring.is_wanted(self._given) != monitoring.is_wanted(other._given):
             # no process gets this setting, because it only says which processes there are
-            changed.add(watching.OBSERVE)
+            changed.add(monitoring.OBSERVE)
         return changed
 
     def has_older_code(self) -> bool:
@@ -243,11 +243,11 @@ class Platform:
         with self.stopwatch.phase("state folder and supervisor ready"):
             self._supervisor.shut_down()  # left by a killed supervisor
             self.state.create_socket_folder()
-            health.require_free(self._listening())
+            health_check.require_free(self._listening())
             self.state.seeded.unlink(missing_ok=True)
             if uses_private_broker(self._given):
                 broker.create(self.state.plain, self.ports, self.secret, self.environment["ONEHALL_BASE_URL"])
-            if watching.is_wanted(self._given):
+            if monitoring.is_wanted(self._given):
                 self._let_watch()
             write_environment(self.state, self.environment | self._operator)
             self.state.ports.write_text(json.dumps(self.ports, indent=2) + "\n")
@@ -256,10 +256,10 @@ class Platform:
             self._supervisor.launch()
 
     def _let_watch(self) -> None:
-        if hindrance := watching.hindrance():
+        if hindrance := monitoring.hindrance():
             self.tell(hindrance)
         else:
-            watching.create(self.state, self.ports, [(program.process, program.port) for program in self.programs])
+            monitoring.create(self.state, self.ports, [(program.process, program.port) for program in self.programs])
 
     def _listening(self) -> dict[str, int]:
         """Return all ports that the platform's programs use, by name. They must be free before the start."""
@@ -296,7 +296,7 @@ class Platform:
         brokers = [program for program in self.programs if program.stage == BROKER]
 
         def is_over(program: Program) -> bool:
-            return health.accepts(program.port) or all(map(self.is_ready, brokers))
+            return health_check.accepts(program.port) or all(map(self.is_ready, brokers))
 
         spare = max(1, (os.cpu_count() or 1) - 1)
         for first in range(0, len(programs), spare):
@@ -307,7 +307,7 @@ class Platform:
     def _has_broker(self, program: Program) -> bool:
         """Whether a process is ready, and has reached the message broker. A process that starts before the broker says
         that it is ready, although it can connect only some seconds later."""
-        return self.is_ready(program) and not health.misses_broker(program.port)
+        return self.is_ready(program) and not health_check.misses_broker(program.port)
 
     def _request_start(self, programs: list[Program]) -> None:
         self._supervisor.request_start(program.full_name for program in programs)

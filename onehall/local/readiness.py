@@ -10,8 +10,8 @@ from typing import Any, Protocol
 
 from supervisor.states import ProcessStates
 
-from onehall.local.programs import Program
-from onehall.local.report import Failure
+from onehall.local.console import Failure
+from onehall.local.supervisor_config import Program
 
 
 class Watched(Protocol):

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from contracts.topology import SERVICES, processes
 from contracts.topology import port as port_of_slot
-from onehall.local.report import Failure
+from onehall.local.console import Failure
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -82,7 +82,8 @@ class State:
 
     @property
     def seals(self) -> Path:
-        """The folder with the authority whose certificates seal documents (`onehall.local.seal_authority`)."""
+        """The folder with the authority whose certificates seal documents
+        (`onehall.local.fakes.certificate_authority`)."""
         return self.folder / "seals"
 
     @property

@@ -7,8 +7,8 @@ import shlex
 import sys
 from urllib.parse import urlsplit
 
-from cli.language import columns, say
-from cli.next_steps import command_here
+from cli.common.i18n import columns, say
+from cli.common.next_steps import command_here
 from onehall.local import restarts
 from onehall.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
@@ -92,14 +92,15 @@ def for_case_systems() -> str:
 
 def notes(platform: Platform) -> list[str]:
     """Return a line for each process that has ended by itself, and one for each place where events or messages wait."""
-    from cli import processes, queues  # they load slowly, and a start does not need them
+    from cli.commands import queues  # they load slowly, and a start does not need them
+    from cli.common import process_status  # they load slowly, and a start does not need them
 
     ended = restarts.find(platform.state.log / "supervisord.log")
     found = [
         f"ended by itself: {name}, {_often(len(times))}, last at {times[-1]}; read {platform.state.log / name}.log"
         for name, times in ended.items()
     ]
-    return found + [f"waiting: {each}" for each in queues.waiting(processes.ask_local(platform.ports))]
+    return found + [f"waiting: {each}" for each in queues.waiting(process_status.ask_local(platform.ports))]
 
 
 def _often(count: int) -> str:

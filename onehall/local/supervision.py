@@ -17,12 +17,12 @@ from supervisor.states import STOPPED_STATES
 from supervisor.xmlrpc import Faults, SupervisorTransport
 
 from contracts.topology import processes
-from onehall.local import leftovers
+from onehall.local import orphan_processes
+from onehall.local.console import Failure, wait_until
 from onehall.local.environment import is_ours
-from onehall.local.health import is_free
-from onehall.local.programs import GATEWAY, RELAYS, SERVICES, stage_of
-from onehall.local.report import Failure, wait_until
+from onehall.local.health_check import is_free
 from onehall.local.state import ROOT, State
+from onehall.local.supervisor_config import GATEWAY, RELAYS, SERVICES, stage_of
 
 LONGEST_STOP = 120
 """How many seconds the programs may take to end, and after them supervisor itself."""
@@ -95,7 +95,7 @@ class Supervisor:
             with suppress(Failure):  # it is ended below even if it does not answer
                 self._stop_ours()
             self._end(process)
-        has_ended_others = leftovers.end(self._state)
+        has_ended_others = orphan_processes.end(self._state)
         if process or has_ended_others:
             ports = self._state.read_ports().values()
             # a killed program keeps its ports until its last thread has ended. If a port is still in use after this

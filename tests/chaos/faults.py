@@ -13,10 +13,10 @@ from subprocess import Popen, run
 import pika
 
 from contracts import topology
-from onehall.local import broker, health
-from onehall.local.broker_programs import find_program
+from onehall.local import broker, health_check
+from onehall.local.broker_binaries import find_program
 from onehall.local.platform import Platform
-from onehall.local.programs import Program
+from onehall.local.supervisor_config import Program
 from tests.processes import Failpoint, running, wait_until
 
 OURS = [process.name for process in topology.processes()]
@@ -148,7 +148,7 @@ def restart_one_by_one(platform: Platform, name: str) -> None:
 
 def readiness(platform: Platform, name: str) -> set[int | None]:
     """What the replicas of `name` say at `/readyz`."""
-    return {health.answer(program.port, "/readyz") for program in programs_of(platform, name)}
+    return {health_check.answer(program.port, "/readyz") for program in programs_of(platform, name)}
 
 
 def _signal(pid: int, number: int) -> None:

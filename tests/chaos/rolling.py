@@ -15,11 +15,11 @@ from pathlib import Path
 from bench.released.versions import all_versions
 from contracts import topology
 from contracts.events import EVENTS
-from onehall.local import health
+from onehall.local import health_check
 from onehall.local.environment import is_ours
 from onehall.local.platform import Platform
-from onehall.local.programs import RELAYS
 from onehall.local.state import ROOT
+from onehall.local.supervisor_config import RELAYS
 from tests.chaos.balancer import Balancer, balanced
 from tests.processes import SLOW, kill, wait_until
 
@@ -123,7 +123,7 @@ class Replica:
 
     def is_ready(self) -> bool:
         assert self.process.poll() is None, f"it has ended by itself: {self.process.args!r}"
-        return health.answers(self.port, self.ready)
+        return health_check.answers(self.port, self.ready)
 
 
 class Rolling:

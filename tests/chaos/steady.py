@@ -19,9 +19,9 @@ import httpx2
 from authlib.integrations.base_client import OAuthError
 from PIL import Image
 
-from bench import own_pages
-from cli.demo import ITEM, PASSWORD
-from cli.oidc import SignInFailed, sign_in
+from bench import citizen_pages
+from cli.demo.oidc_client import SignInFailed, sign_in
+from cli.demo.stories import ITEM, PASSWORD
 from tests.people import APP, People
 
 
@@ -57,7 +57,7 @@ class Steady:
         self._documents = [document["code"] for document in item["documents"] if document["required"]]
         self._programs = {name: people.sign_in(name) for name in READERS}
         self._renewing = threading.Lock()
-        self._cookies = {name: own_pages.sign_in(base, name) for name in READERS}
+        self._cookies = {name: citizen_pages.sign_in(base, name) for name in READERS}
         self._own = threading.local()
         self._rounds = count()
         self._pages: list[tuple[str, str]] = []

@@ -11,7 +11,7 @@ from typing import Any
 import pika
 
 from chassis.messaging import broker_topology
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from contracts import topology
 from onehall.local.platform import Platform
 from tests.endpoints import Endpoint

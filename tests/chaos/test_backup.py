@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from pika.exceptions import ChannelClosedByBroker
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
 from tests.chaos.load import under_load
 from tests.chaos.ports import OWN_PORT

@@ -8,7 +8,7 @@ from threading import Thread
 import httpx2
 import pytest
 
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from contracts import topology
 from departments import ClientCredentials
 from departments.answers import Answers

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.setup.programs import CONDAS, ONLY_CONDA_FORGE
+from deploy.setup.binaries import CONDAS, ONLY_CONDA_FORGE
 from onehall.local.state import ROOT
 
 RELEASES = {"trixie": "4.0", "forky": "4.3"}

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
 from tests.other_browsers import BROWSERS, Window, say
 from tests.people import People

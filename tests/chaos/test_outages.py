@@ -13,12 +13,12 @@ import httpx2
 import pika
 import pytest
 
-from cli.demo import PASSWORD
-from cli.oidc import sign_in
+from cli.demo.oidc_client import sign_in
+from cli.demo.stories import PASSWORD
 from contracts import filters, topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseSubmitted
-from onehall.local import health
+from onehall.local import health_check
 from tests.chaos.faults import frozen, last, let_queues_be_written, memory_alarm, pids, readiness, stopped
 from tests.chaos.load import HONEST, under_load
 from tests.people import APP
@@ -76,13 +76,13 @@ def test_people_sign_in_and_file_during_an_alarm_of_the_broker(platform, people,
         base = platform.environment["ONEHALL_BASE_URL"]
         for _ in range(5):
             sign_in(base, APP, "citizen", PASSWORD).close()
-        wait_until("the gateway has noticed the alarm", lambda: health.misses_broker(platform.ports["gateway"]))
+        wait_until("the gateway has noticed the alarm", lambda: health_check.misses_broker(platform.ports["gateway"]))
         calls = count_calls(platform)
         filed = [people.file() for _ in range(5)]
         assert {response.status_code for response in filed} == {httpx2.codes.CREATED}
         # a gateway that takes the broker for usable sends reads there, and waits for it before each filing
         assert set(count_calls(platform) - calls) == {"http"}, "a call has waited for the broker"
-        assert health.misses_broker(platform.ports["gateway"])
+        assert health_check.misses_broker(platform.ports["gateway"])
     ledger.require_one_effect_each({response.json()["number"] for response in filed})
     assert pids(platform) == before, "no process ended for want of a broker"
 
@@ -103,7 +103,7 @@ def test_with_the_broker_down_filing_answers_and_the_event_follows(platform, peo
     people.file_until_answered()
     before = pids(platform)
     with stopped(platform, "broker"):
-        wait_until("the gateway has noticed", lambda: health.misses_broker(platform.ports["gateway"]))
+        wait_until("the gateway has noticed", lambda: health_check.misses_broker(platform.ports["gateway"]))
         filed = people.file()
         assert filed.status_code == httpx2.codes.CREATED
         number = filed.json()["number"]

@@ -19,7 +19,7 @@ import httpx2
 import psycopg2
 import pytest
 
-from cli import doctor
+from cli.doctor import command
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT
 from tests.chaos.faults import memory_alarm, pids, stopped
@@ -186,7 +186,7 @@ def fill(path: Path) -> None:
 
 @pytest.mark.skipif(os.getuid() != 0, reason="only root may mount a small disk")
 def test_a_disk_that_is_full_and_has_room_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(doctor, "LEAST_FREE_BYTES", 100_000_000)
+    monkeypatch.setattr(command, "LEAST_FREE_BYTES", 100_000_000)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", tmp_path], check=True)
     try:
         with fresh(tmp_path / "state", OWN_PORT) as small:

@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from chassis.util.clock import WRONG
-from cli.demo import PASSWORD
-from cli.oidc import sign_in
+from cli.demo.oidc_client import sign_in
+from cli.demo.stories import PASSWORD
 from tests.chaos.faults import last
 from tests.chaos.load import HONEST, under_load
 from tests.chaos.wrong_clocks import Host

@@ -11,7 +11,7 @@ from pathlib import Path
 import httpx2
 
 from contracts import topology
-from onehall.local import health
+from onehall.local import health_check
 from onehall.local.platform import Platform
 from tests.chaos.faults import programs_of, stopped
 from tests.debian_servers import free_port, require_installed
@@ -61,7 +61,7 @@ class Host:
                 stack.enter_context(running(list(program.command[2:]), own))
             for name, port in self._ports.items():
                 ready = programs_of(platform, name)[0].ready or "/healthz"
-                wait_until(f"{name} can work", partial(health.answers, port, ready))
+                wait_until(f"{name} can work", partial(health_check.answers, port, ready))
             yield
 
 

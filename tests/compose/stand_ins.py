@@ -19,7 +19,7 @@ _WATCH = {"prometheus": "prometheus", "alertmanager": "prometheus-alertmanager"}
 
 LEFT_OUT = tuple(name for name, program in _WATCH.items() if shutil.which(program) is None)
 
-_SCANNER = CHECKOUT / "onehall/local/virus_scanner.py"
+_SCANNER = CHECKOUT / "onehall/local/fakes/virus_scanner.py"
 """The virus scanner of local runs. The real one needs signatures from the internet."""
 
 _POSTGRES = CHECKOUT / "tests/compose/docker-entrypoint.sh"

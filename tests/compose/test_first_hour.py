@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from onehall.local import broker
-from onehall.local.report import Failure
+from onehall.local.console import Failure
 from tests.compose.containers import CHECKOUT, in_a_machine, why_not
 
 MOST_SECONDS = 900

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.grafana.writing import FILE
+from deploy.grafana.dashboard_json import FILE
 from gateway.styles.node import node
 from onehall.local.state import ROOT
 from tests.node import MODULES

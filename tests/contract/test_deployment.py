@@ -29,8 +29,8 @@ from supervisor.options import ServerOptions
 
 from chassis.broker_definitions import password_name
 from chassis.config.settings import load
-from cli.platform import OperatorSettings
-from cli.taking_over import TakeOverSettings
+from cli.commands.legacy_import import TakeOverSettings
+from cli.common.platform import OperatorSettings
 from contracts.broker_accounts import accounts
 from contracts.release import VERSION
 from contracts.topology import SERVICES, Process, processes, publishers
@@ -41,11 +41,11 @@ from deploy.check.settings_table import settings_class, settings_read_by
 from gateway.files.settings import FileSettings
 from gateway.main import KEEP_ALIVE_SECONDS
 from onehall.local import broker
+from onehall.local.console import Failure
 from onehall.local.environment import is_ours, load_secrets
 from onehall.local.platform import Platform
-from onehall.local.programs import Program, all_programs, supervisor_configuration
-from onehall.local.report import Failure
 from onehall.local.state import State, ports_for
+from onehall.local.supervisor_config import Program, all_programs, supervisor_configuration
 from services.cases.registries.settings import RegistrySettings
 from tests.support.repository import ROOT
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from deploy.check import network_table, network_ways
+from deploy.check import network_connections, network_table
 from tests.support.repository import ROOT
 
 PAGE = (ROOT / network_table.PAGE).read_text()
@@ -43,7 +43,7 @@ def test_the_drawing_has_an_arrow_for_each_process_and_each_server_that_it_uses(
     shown = [(name, there, ports) for here, ports, there in arrows for name in boxes[here]]
     ways = {
         (name, way.place, way.ports)
-        for way in network_ways.ways(ROOT)
+        for way in network_connections.ways(ROOT)
         if isinstance(way.place, str) and not way.leads_in and way.place != "DNS"
         for name in way.processes
     }

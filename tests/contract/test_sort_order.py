@@ -19,10 +19,10 @@ FOLDERS = ("chassis", "cli", "services")
 OTHER_KEYS = {
     # of PostgreSQL's catalogue
     "chassis/relay/retention.py": {"relname"},
-    "cli/locks.py": {"relname", "pid"},
+    "cli/doctor/database_locks.py": {"relname", "pid"},
     # the only column of the result, or the last of those by which it is grouped
     "chassis/relay/replay_store.py": {"1"},
-    "cli/hardening.py": {"1"},
+    "cli/doctor/hardening.py": {"1"},
     "services/notify/bulletins/public.py": {"1"},
     "services/cases/results/store.py": {"paper"},
     "services/cases/statistics/evidence.py": {"paper"},

@@ -8,7 +8,7 @@ from authlib.oauth2.rfc7636 import create_s256_code_challenge
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
-from cli.oidc import authorize
+from cli.demo.oidc_client import authorize
 from tests.people import APP
 from tests.support.e2e.problem_details import problem_of
 

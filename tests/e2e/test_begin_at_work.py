@@ -8,7 +8,7 @@ import httpx2
 import pytest
 from playwright.sync_api import expect
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
 from tests.command_line import standard_input
 from tests.support.e2e.pages import base, browser, follow, sign_in, visiting  # noqa: F401 - fixtures

@@ -8,7 +8,7 @@ import secrets
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from onehall.local.evidence_registers import BIRTHS
+from onehall.local.fakes.evidence_registries import BIRTHS
 from tests.accessibility import PHONE
 from tests.counted_ways import CountedWay
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting, words_of  # noqa: F401 (two are fixtures)
@@ -92,7 +92,7 @@ def test_what_the_registers_say_is_corrected_in_place(browser: Browser, base: st
 
 def new_certificate() -> str:
     """Return the number of a birth certificate that no test has used. The local register says that the mother is
-    whoever asks (`onehall.local.evidence_registers`)."""
+    whoever asks (`onehall.local.fakes.evidence_registries`)."""
     return f"M{secrets.randbelow(10**9):09}"
 
 

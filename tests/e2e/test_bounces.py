@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from tests import dovecot
 from tests.bounces import ADDRESS, report
 from tests.processes import running, wait_until

@@ -16,8 +16,8 @@ from joserfc import jws
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import SECRET
-from cli.oidc import Client, authorize, sign_in
+from cli.demo.oidc_client import Client, authorize, sign_in
+from cli.demo.stories import SECRET
 from onehall.local.platform import Platform
 from tests.people import APP, People
 from tests.processes import wait_until

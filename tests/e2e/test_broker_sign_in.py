@@ -12,7 +12,7 @@ import pika
 import pytest
 from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker, ProbableAuthenticationError
 
-from cli.demo import SECRET as DEMO_SECRET
+from cli.demo.stories import SECRET as DEMO_SECRET
 from contracts import topology
 from contracts.envelope import Envelope
 from contracts.events import Event, EvidenceAnswered, RatingGiven

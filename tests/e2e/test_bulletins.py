@@ -13,7 +13,7 @@ import httpx2
 import pytest
 
 from chassis.db.database import Database
-from cli.demo import ITEM, PASSWORD
+from cli.demo.stories import ITEM, PASSWORD
 from contracts.envelope import Envelope
 from contracts.events import ItemChanged
 from services.notify.bulletins import commands

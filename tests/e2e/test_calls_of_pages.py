@@ -14,7 +14,7 @@ import pytest
 
 from chassis.config.settings import load
 from chassis.util import request_context
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call

@@ -23,7 +23,7 @@ from chassis.db.database import Database
 from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.runtime.service import Service
 from chassis.util import request_context
-from cli.demo import ITEM, PASSWORD
+from cli.demo.stories import ITEM, PASSWORD
 from contracts.errors import ServiceError
 from gateway.app import create_app
 from gateway.rpc.broker import Broker

@@ -7,9 +7,9 @@ import pytest
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from cli.demo import SECRET
-from cli.oidc import Client, exchange
-from cli.oidc import sign_in as sign_in_program
+from cli.demo.oidc_client import Client, exchange
+from cli.demo.oidc_client import sign_in as sign_in_program
+from cli.demo.stories import SECRET
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.accessibility import require_for_everybody
 from tests.processes import SLOW

@@ -11,8 +11,8 @@ import httpx2
 import pytest
 from playwright.sync_api import expect
 
-from cli import oidc
-from cli.demo import ITEM, PASSWORD, SECRET
+from cli.demo import oidc_client
+from cli.demo.stories import ITEM, PASSWORD, SECRET
 from gateway.i18n import CATALOGUES
 from tests.processes import wait_until
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 - fixtures
@@ -28,8 +28,8 @@ NEW = "blauer Regenschirm am Montag"
 @pytest.fixture
 def clerk(base):  # noqa: F811
     """An API client for the program at the counter, in which a clerk is signed in."""
-    hall = oidc.Client("hall", f"{base}/hall/callback", SECRET)
-    with closing(oidc.sign_in(base, hall, "clerk", PASSWORD)) as clerk:
+    hall = oidc_client.Client("hall", f"{base}/hall/callback", SECRET)
+    with closing(oidc_client.sign_in(base, hall, "clerk", PASSWORD)) as clerk:
         yield clerk
 
 
@@ -41,8 +41,8 @@ def served(base, clerk, people):  # noqa: F811
     assert clerk.post("/api/v1/presence", json={"id_number": id_number}).status_code == httpx2.codes.NOT_FOUND
     card = {"id_number": id_number, "name": NAME}
     proof = clerk.post("/api/v1/presence/accounts", json=card).raise_for_status().json()
-    hall = oidc.Client("hall", f"{base}/hall/callback", SECRET)
-    with closing(oidc.exchange(base, hall, clerk, proof["presence_token"])) as person:
+    hall = oidc_client.Client("hall", f"{base}/hall/callback", SECRET)
+    with closing(oidc_client.exchange(base, hall, clerk, proof["presence_token"])) as person:
         filed = person.post(
             "/api/v1/cases",
             json={"item": ITEM, "form": people.example(ITEM)},

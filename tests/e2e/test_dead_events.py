@@ -6,7 +6,7 @@ import uuid
 import pytest
 from click.testing import CliRunner
 
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from contracts.envelope import Envelope
 from contracts.filters import TYPES
 from departments import Api, ClientCredentials, Subscriber, dead, triggering

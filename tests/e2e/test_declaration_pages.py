@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from tests.accessibility import require_for_everybody
 from tests.new_citizens import CITIZENS, replace_citizens
 from tests.support.e2e.pages import base, browser, follow, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures

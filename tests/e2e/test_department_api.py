@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import pytest
 
-from cli.demo import PASSWORD, SECRET
+from cli.demo.stories import PASSWORD, SECRET
 from departments import AccessRefused, Api, ClientCredentials, Conflict, NotFound, NotPermitted, PersonToken, Problem
 from services.identity.demo import PARTICULARS
 from tests.command_line import standard_input

@@ -14,10 +14,10 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from departments import ClientCredentials, Subscriber
 from departments.answers import Answers
-from onehall.local.evidence_registers import BIRTHS
+from onehall.local.fakes.evidence_registries import BIRTHS
 from onehall.local.platform import Platform
 from tests.people import People
 from tests.processes import wait_until

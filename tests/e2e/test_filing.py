@@ -10,7 +10,7 @@ import pytest
 from PIL import Image, ImageFilter
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.accessibility import PHONE

@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from onehall.local.health import accepts
+from onehall.local.health_check import accepts
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT
 from tests.command_line import run_command

@@ -17,7 +17,7 @@ from pathlib import Path
 import httpx2
 import pytest
 
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from gateway.styles.node import node
 from tests.case_systems import api_of, give, register_system, token_of
 from tests.node import MODULES

@@ -7,8 +7,8 @@ from contextlib import closing
 
 import pytest
 
-from cli.demo import PASSWORD
-from cli.oidc import sign_in
+from cli.demo.oidc_client import sign_in
+from cli.demo.stories import PASSWORD
 from services.identity.demo import ACCOUNTS
 from tests.support.e2e.kiosk import person  # noqa: F401 (a fixture)
 from tests.support.e2e.oidc import RP_TEST

@@ -18,11 +18,11 @@ import yaml
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import PASSWORD
-from cli.oidc import sign_in
-from onehall.local import logins, wecom
+from cli.demo.oidc_client import sign_in
+from cli.demo.stories import PASSWORD
+from onehall.local.fakes import external_logins, wecom
+from onehall.local.fakes.wecom import Colleague
 from onehall.local.platform import Platform
-from onehall.local.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.notices.office_times import EVERY
 from tests.people import APP, People
@@ -64,7 +64,7 @@ class Office:
         self.name = f"{self.upstream}-"
         self.leaving = [f"{self.name}{number}" for number in range(1, leaving + 1)]
         self.people = {f"{self.name}{number}": Colleague("王芳", (2,)) for number in range(1, staff + 1)}
-        self.server = logins.make_server("127.0.0.1", 0, [wecom.Wecom(self.people)])
+        self.server = external_logins.make_server("127.0.0.1", 0, [wecom.Wecom(self.people)])
         self._database = database
         threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
 

@@ -9,7 +9,7 @@ import httpx2
 import pytest
 from pypdf import PdfReader
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
 from tests.page_client import browsing
 from tests.processes import wait_until

@@ -2,7 +2,7 @@
 
 import pytest
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
 from tests.new_citizens import CITIZENS, replace_citizens
 from tests.people import People

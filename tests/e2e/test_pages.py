@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 from pypdf import PdfReader
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from gateway.i18n import CATALOGUES, LANGUAGES
 from tests import accessibility
 from tests.accessibility import NARROW, PHONE, WIDE, require_fitting, require_for_everybody  # noqa: F401 (for others)

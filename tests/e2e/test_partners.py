@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import httpx2
 import pytest
 
-from cli.demo import ITEM, SECRET
+from cli.demo.stories import ITEM, SECRET
 from gateway.i18n import CATALOGUES
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.page_client import browsing, text_of

@@ -6,7 +6,7 @@ import httpx2
 import pytest
 from playwright.sync_api import expect
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
 from tests.accessibility import require_for_everybody
 from tests.page_client import browsing, send_password

@@ -19,7 +19,7 @@ from joserfc import jwt
 from joserfc.jwk import ECKey
 from playwright.sync_api import Page, expect
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
 from services.identity.oauth.client_assertion import TYPE
 from tests.accessibility import require_for_everybody

@@ -10,7 +10,7 @@ import httpx2
 import pytest
 from playwright.sync_api import expect
 
-from cli import oidc
+from cli.demo import oidc_client
 from tests.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, submit, visiting  # noqa: F401 (two are fixtures)
 from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number
@@ -18,7 +18,7 @@ from tests.variants import languages
 
 pytestmark = pytest.mark.slow
 
-APP = oidc.Client("app", "http://127.0.0.1:9777/callback")
+APP = oidc_client.Client("app", "http://127.0.0.1:9777/callback")
 ITEM = "medical-reimbursement"
 """The code of an item for which the person's identity must have been checked."""
 
@@ -34,7 +34,7 @@ def test_who_registers_in_the_middle_of_an_application_is_back_in_it(browser, ba
         let_it_wait(page)
         # nobody has to sign in first: the application opens, and says which level it demands
         expect(page.locator("h1")).to_have_text(say("step-up.title"))
-        app = stack.enter_context(closing(oidc.sign_in(base, APP, said["phone"], password)))
+        app = stack.enter_context(closing(oidc_client.sign_in(base, APP, said["phone"], password)))
         refused = app.post("/api/v1/cases", json={"item": ITEM, "form": form})
         # the answer tells the client how to get a token that is good enough (RFC 9470, section 3)
         assert refused.status_code == httpx2.codes.UNAUTHORIZED

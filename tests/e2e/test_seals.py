@@ -14,8 +14,8 @@ from PIL import Image
 from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
+from onehall.local.fakes.certificate_authority import ROOT
 from onehall.local.platform import Platform
-from onehall.local.seal_authority import ROOT
 from tests.documents import checked
 from tests.kiosks import at_kiosk
 from tests.people import People

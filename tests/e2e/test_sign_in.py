@@ -5,7 +5,7 @@ from contextlib import closing
 import httpx2
 import pytest
 
-from cli.oidc import Client, authorize, sign_in
+from cli.demo.oidc_client import Client, authorize, sign_in
 from tests.support.e2e.oidc import RP_TEST, authorization_url
 
 

@@ -5,9 +5,9 @@ import json
 
 import pytest
 
-from cli import demo_rating, demo_words
-from cli.demo import EXPECTED, LOOKS, play_bad_rating, play_departments, play_story
-from cli.demo_joint import CARD, INSURANCE, REGISTRATION
+from cli.demo import rating_story, texts
+from cli.demo.joint_case_story import CARD, INSURANCE, REGISTRATION
+from cli.demo.stories import EXPECTED, LOOKS, play_bad_rating, play_departments, play_story
 from tests.nights import let_night_come
 from tests.processes import wait_until
 
@@ -46,7 +46,7 @@ def test_the_trail_of_two_regions_says_who_passed_what_to_whom(departments):
 
 def test_a_bad_rating_is_verified_answered_and_put_right_and_the_citizen_says_so(platform):
     rated = play_bad_rating(platform.environment["ONEHALL_BASE_URL"])
-    assert [(entry["event"], entry["actor"]) for entry in rated.history] == demo_rating.EXPECTED
+    assert [(entry["event"], entry["actor"]) for entry in rated.history] == rating_story.EXPECTED
     assert rated.asked["actions"] == ["satisfied", "dissatisfied"]
     assert (rated.ended["status"], rated.ended["outcome"]) == ("closed", "satisfied")
 
@@ -71,7 +71,7 @@ def test_the_citizen_reads_that_the_card_was_read_and_a_token_came_of_it(story):
 
 
 def test_a_request_for_correction_says_what_is_missing(story):
-    assert story.history[2]["note"] == demo_words.UNREADABLE
+    assert story.history[2]["note"] == texts.UNREADABLE
 
 
 def test_the_citizen_is_told_by_mail_and_in_the_inbox(story):

@@ -9,7 +9,7 @@ from urllib.parse import quote
 import httpx2
 import pytest
 
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from tests.apache import Apache, guarding, require_installed
 from tests.debian_servers import free_port
 from tests.processes import wait_until

@@ -13,8 +13,8 @@ from typing import Any
 import httpx2
 import pytest
 
-from cli.demo import PASSWORD, SECRET
-from cli.oidc import ACCESS_TOKEN, Client, sign_in
+from cli.demo.oidc_client import ACCESS_TOKEN, Client, sign_in
+from cli.demo.stories import PASSWORD, SECRET
 from gateway.styles.node import node
 from services.identity.clients.domain import SIGNING_ALGORITHMS
 from services.identity.demo import PARTICULARS

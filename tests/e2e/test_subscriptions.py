@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import SECRET
+from cli.demo.stories import SECRET
 from departments import BrokerUnreachable, ClientCredentials, QueueNotFound, Subscriber
 from tests.processes import wait_until
 from tests.support.e2e.subscriptions import reading

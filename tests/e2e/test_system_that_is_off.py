@@ -22,8 +22,8 @@ from chassis.db.database import Database
 from chassis.db.scheduled_events import Due
 from chassis.domain.calendars import published
 from chassis.domain.working_days import add_days, day_of, start_of
-from cli.demo import PASSWORD
-from cli.kept_mails import KeptMails
+from cli.demo.mailbox import KeptMails
+from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
 from services.cases.handling import timing
 from services.notify.choices.topics import OF_NOBODY, WORK_DIGEST

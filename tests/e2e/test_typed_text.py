@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
 from tests.support.e2e.pages import base, browser, follow, open_answers, press, say, sign_in, visiting  # noqa: F401 (two are fixtures)
 from tests.variants import with_scripts

@@ -13,7 +13,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from cli.oidc import Client, authorize, sign_in
+from cli.demo.oidc_client import Client, authorize, sign_in
 from tests import other_logins
 from tests.command_line import call_command
 from tests.other_logins import free_issuer, new_person, running

@@ -17,9 +17,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import PASSWORD
-from cli.identity import at_once
-from cli.oidc import sign_in
+from cli.common.identity_context import at_once
+from cli.demo.oidc_client import sign_in
+from cli.demo.stories import PASSWORD
 from contracts.actors import SYSTEM
 from gateway.styles.node import node
 from onehall.local.platform import Platform

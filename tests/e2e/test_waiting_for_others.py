@@ -20,10 +20,10 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.demo import PASSWORD
-from onehall.local import health
+from cli.demo.stories import PASSWORD
+from onehall.local import health_check
 from onehall.local.platform import Platform
-from onehall.local.programs import Program
+from onehall.local.supervisor_config import Program
 from services.identity.notices.registers import MOST
 from tests.chaos.faults import frozen, in_place_of, programs_of
 from tests.id_numbers import new_id_number
@@ -56,7 +56,7 @@ def without_timeouts(platform: Platform) -> Iterator[None]:
 
 
 def is_ready(program: Program) -> bool:
-    return health.answer(program.port, program.ready) == httpx2.codes.OK
+    return health_check.answer(program.port, program.ready) == httpx2.codes.OK
 
 
 @pytest.fixture(scope="module")

@@ -12,9 +12,9 @@ import httpx2
 import pytest
 import yaml
 
-from cli.demo import play_story
+from cli.demo.stories import play_story
 from deploy.grafana.panels import WINDOW, queries
-from onehall.local import watching
+from onehall.local import monitoring
 from onehall.local.platform import Platform
 from tests.debian_servers import free_port, require_installed, running
 from tests.people import People
@@ -40,7 +40,7 @@ def ask(platform: Platform) -> Iterator[Ask]:
 
     with TemporaryDirectory(prefix="onehall-prometheus-") as name:
         folder = Path(name)
-        content = watching.configuration([(each.process, each.port) for each in platform.programs], free_port())
+        content = monitoring.configuration([(each.process, each.port) for each in platform.programs], free_port())
         # a gateway that has served all tests has thousands of metrics, so it needs time between two answers
         content["global"] = {"scrape_interval": "5s", "evaluation_interval": "1s"}
         # Prometheus does not run as root, and may not be able to read a checkout that belongs to root

@@ -10,7 +10,7 @@ import psycopg2
 import pytest
 from standardwebhooks import Webhook
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from tests.endpoints import Answer, listening
 from tests.people import department
 from tests.processes import wait_until

@@ -17,7 +17,7 @@ import httpx2
 import pytest
 import trustme
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
 from services.identity.demo import PARTICULARS
 from tests.case_systems import register_system

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from cli.offline import sums
-from cli.offline.debian import RELEASES
+from cli.offline import checksums
+from cli.offline.debian_packages import RELEASES
 from onehall.local.state import ROOT
 from tests.compose.containers import in_a_machine, why_not
 
@@ -58,8 +58,8 @@ def stick(tmp_path_factory):
     for name in ("second", "damaged"):
         run("cp", "--archive", "--link", str(made / "first"), str(made / name))
     replace(made / "second" / "README.md", "newer")
-    (made / "second" / sums.NAME).unlink()
-    sums.write(made / "second")
+    (made / "second" / checksums.NAME).unlink()
+    checksums.write(made / "second")
     (wheel,) = (made / "damaged/python").glob("onehall-*.whl")
     replace(wheel, "half of it")
     return made

@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from bench import many_cases, restores
+from bench import restore_time
+from bench.support import seed_cases
 from chassis.db.database import Database
 from onehall.local.platform import Platform
 from services.cases.catalogue.files import shipped
@@ -37,16 +38,16 @@ def new_database(servers: Platform, monkeypatch: pytest.MonkeyPatch, tmp_path: P
 
 
 def test_the_cases_of_a_measurement_fit_into_the_tables(new_database: Database) -> None:
-    many_cases.fill(os.environ["ONEHALL_CASES_DATABASE_URL"], "citizen", 1, 200)
+    seed_cases.fill(os.environ["ONEHALL_CASES_DATABASE_URL"], "citizen", 1, 200)
     with new_database.transaction() as session:
         assert session.execute(COUNTED).one() == (200, True)
 
 
 def test_what_went_wrong_with_these_cases_follows_from_their_histories(new_database: Database) -> None:
-    many_cases.fill(os.environ["ONEHALL_CASES_DATABASE_URL"], "citizen", 1, 3_000)
+    seed_cases.fill(os.environ["ONEHALL_CASES_DATABASE_URL"], "citizen", 1, 3_000)
     with new_database.transaction() as session:
         found = dict(map(tuple, session.execute(FOUND)))
-        items = [shipped().get(code).description for code in many_cases.ITEMS]
+        items = [shipped().get(code).description for code in seed_cases.ITEMS]
         assert found == recount(session.connection.cursor(), "civil-affairs", items)
         assert {name.split(".")[1] for name in found} == {"slow", "document", "counter"}
         session.execute(text("UPDATE findings_counted SET older = '99'"))
@@ -58,8 +59,8 @@ def test_what_went_wrong_with_these_cases_follows_from_their_histories(new_datab
 def test_the_cases_of_a_restore_have_events_and_documents(new_database: Database, tmp_path: Path) -> None:
     url = os.environ["ONEHALL_CASES_DATABASE_URL"]
     for first, end in ((1, 20), (21, 50)):
-        many_cases.fill(url, "citizen", first, end)
-        restores.add_events_and_documents(url, tmp_path / "files", documents=10)
+        seed_cases.fill(url, "citizen", first, end)
+        restore_time.add_events_and_documents(url, tmp_path / "files", documents=10)
     with new_database.transaction() as session:
         assert session.execute(EVENTS_AND_DOCUMENTS).one() == (True, -1, 20)
     assert len([*(tmp_path / "files").iterdir()]) == 20

@@ -17,7 +17,7 @@ from chassis.messaging import broker_topology
 from contracts import topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseClosed, EvidenceAnswered, RatingGiven
-from onehall.local import health
+from onehall.local import health_check
 from onehall.local.environment import broker_account
 from tests.processes import SLOW, running, wait_until
 from tests.read_only import new_sessions_read_only
@@ -179,7 +179,7 @@ def counted(servers, rating):
     """A function that returns how many events from a `source` had this outcome in `rating`. By default, the source is
     the queue with answers to requests for evidence."""
     port = servers.ports["rating"]
-    wait_until("it runs", lambda: health.answer(port, "/healthz"))
+    wait_until("it runs", lambda: health_check.answer(port, "/healthz"))
 
     def counted(outcome: str, source: str = "answers") -> float:
         metrics = httpx2.get(f"http://127.0.0.1:{port}/metrics", timeout=SLOW).text
@@ -255,15 +255,15 @@ def test_a_service_waits_for_the_queue_that_its_relay_makes_and_hears_the_others
 ):
     port = servers.ports["rating"]
     channel.queue_delete(QUEUE.name)
-    wait_until("it says that it does not hear all", lambda: health.answer(port, "/readyz") == 503)
-    assert health.answer(port, "/healthz") == 200
+    wait_until("it says that it does not hear all", lambda: health_check.answer(port, "/readyz") == 503)
+    assert health_check.answer(port, "/healthz") == 200
     before = counted("dead")
     answer(EvidenceAnswered("a request", "civil-affairs", "sealed"))
     wait_until("an answer has failed for good", lambda: counted("dead") > before)
     broker_topology.declare(channel, [QUEUE])
     event = publish(a_number())
     wait_until("it is handled", lambda: done(event.subject) == 1)
-    assert health.answer(port, "/readyz") == 200
+    assert health_check.answer(port, "/readyz") == 200
 
 
 @pytest.mark.slow
@@ -275,7 +275,7 @@ def test_people_are_served_while_a_queue_waits_for_its_new_relay(servers, channe
         running([f"services.{service}"], servers.environment, log=output, ONEHALL_HTTP_PORT=str(port)),
     ):
         wait_until("it waits", lambda: f"the queue {queue} does not exist yet" in log.read_text())
-        wait_until("it is ready all the same", lambda: health.answer(port, "/readyz") == 200)
+        wait_until("it is ready all the same", lambda: health_check.answer(port, "/readyz") == 200)
 
 
 @pytest.mark.slow
@@ -288,7 +288,7 @@ def test_a_service_whose_account_may_read_nothing_is_not_ready(servers, channel,
         running(MODULE, servers.environment, log=output, AMQP_URI=account, ONEHALL_HTTP_PORT=str(port)),
     ):
         wait_until("it says why", lambda: f"may not read the queue {QUEUE.name}" in log.read_text())
-        assert health.answer(port, "/readyz") == 503
+        assert health_check.answer(port, "/readyz") == 503
 
 
 @pytest.mark.slow

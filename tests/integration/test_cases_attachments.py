@@ -26,7 +26,7 @@ from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved
 from contracts.files import MAX_BYTES, MAX_SENT
 from gateway.files.upload_streaming import part_name, receive
-from onehall.local.virus_scanner import EICAR
+from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases import seals
 from services.cases.attachments import beginning, commands, domain

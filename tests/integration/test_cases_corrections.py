@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.db.scheduled_events import Due
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
-from onehall.local.virus_scanner import EICAR
+from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands, queries
 from services.cases.handling import timing
 from services.cases.progress.store import list_requests

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain.working_days import end_of
-from cli import officers
+from cli.doctor import manual_repairs
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseDelivered
 from services.cases import store as cases
@@ -306,8 +306,8 @@ def test_a_consent_after_a_correction_by_a_former_release_asks_by_the_new_answer
 
 
 def test_a_decision_that_rests_on_another_childs_paper_is_listed_until_an_officer_has_looked(family, monkeypatch):
-    monkeypatch.setattr(officers, "cases_database", lambda: family.database)
-    monkeypatch.setattr(officers, "MOST_NAMED", 1_000)
+    monkeypatch.setattr(manual_repairs, "cases_database", lambda: family.database)
+    monkeypatch.setattr(manual_repairs, "MOST_NAMED", 1_000)
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
@@ -330,4 +330,4 @@ def test_a_decision_that_rests_on_another_childs_paper_is_listed_until_an_office
 
 
 def doubted():
-    return "".join(each.values["cases"] for each in officers.find() if each.code == "evidence-doubted")
+    return "".join(each.values["cases"] for each in manual_repairs.find() if each.code == "evidence-doubted")

@@ -10,7 +10,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from cli import wrong_results
+from cli.doctor import wrongly_issued_results
 from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput
 from contracts.id_numbers import with_check_digit
@@ -441,19 +441,19 @@ class Upgrade:
     def run(self, *numbers):
         for number in numbers:
             self.execute("UPDATE results SET number_hashes = NULL WHERE number = :number", number)
-        assert "results-unread" in [each.code for each in wrong_results.find()]
+        assert "results-unread" in [each.code for each in wrongly_issued_results.find()]
         assert not review.read_older(lambda: opened(self.database))
-        assert "results-unread" not in [each.code for each in wrong_results.find()]
+        assert "results-unread" not in [each.code for each in wrongly_issued_results.find()]
 
     def findings(self, cases):
-        found = [each for each in wrong_results.find() if cases in each.values.get("cases", "").split(", ")]
+        found = [each for each in wrongly_issued_results.find() if cases in each.values.get("cases", "").split(", ")]
         assert all(cases in each.in_words().says for each in found)
         return [each.code for each in found]
 
 
 @pytest.fixture
 def upgrade(cases_database, monkeypatch):
-    monkeypatch.setattr(wrong_results, "cases_database", lambda: cases_database)
+    monkeypatch.setattr(wrongly_issued_results, "cases_database", lambda: cases_database)
     monkeypatch.setattr(review, "BATCH", 1)
     return Upgrade(cases_database)
 

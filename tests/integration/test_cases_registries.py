@@ -15,8 +15,8 @@ from chassis.crypto.encryption import Seal
 from chassis.webhooks.retry_policy import MOST_FAILURES, Breaker
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
 from contracts.id_numbers import with_check_digit
-from onehall.local.evidence_registers import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
-from onehall.local.registry import Register
+from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
+from onehall.local.fakes.population_registry import Register
 from services.cases import commands as case_commands
 from services.cases import seals
 from services.cases import store as case_store

@@ -9,8 +9,8 @@ from functools import partial
 
 import pytest
 
-from onehall.local.evidence_registers import HOSPITAL_SECRET
-from onehall.local.registry import Register, make_server
+from onehall.local.fakes.evidence_registries import HOSPITAL_SECRET
+from onehall.local.fakes.population_registry import Register, make_server
 from tests.command_line import call_command
 from tests.processes import SLOW
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from cli import officers
+from cli.doctor import manual_repairs
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.progress import queries as progress
@@ -222,13 +222,13 @@ def test_doctor_names_what_an_officer_has_to_look_at(holder, monkeypatch):
     older = holder.file(today - timedelta(days=90))
     newer = holder.granted(today - timedelta(days=60))
     holder.act(older, "approve", today - timedelta(days=50), newer="replace")
-    monkeypatch.setattr(officers, "cases_database", lambda: holder.database)
-    monkeypatch.setattr(officers, "MOST_NAMED", 1_000)
+    monkeypatch.setattr(manual_repairs, "cases_database", lambda: holder.database)
+    monkeypatch.setattr(manual_repairs, "MOST_NAMED", 1_000)
 
     def found(statement):
         with holder.database.transaction() as session:
             session.execute(text(statement), {"number": older})
-        return [each.code for each in officers.find() if f"{newer} / {older}" in each.values["cases"]]
+        return [each.code for each in manual_repairs.find() if f"{newer} / {older}" in each.values["cases"]]
 
     assert found("SELECT :number") == []
     # so it was in former releases, which asked nobody

@@ -13,8 +13,8 @@ import pytest
 from PIL import Image
 from sqlalchemy import text
 
-import cli.progress
-import cli.taking_over
+import cli.commands.legacy_import
+import cli.common.progress
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput
 from gateway.files.store import FileStore
@@ -137,7 +137,7 @@ def test_a_file_that_was_corrected_in_a_spreadsheet_names_the_same_cases(run, sy
 def test_a_run_that_was_stopped_goes_on(run, system, number, monkeypatch):
     for each in range(3):
         system.add(f"{number}-{each}")
-    save, saved = cli.taking_over.commands.take_over, []
+    save, saved = cli.commands.legacy_import.commands.take_over, []
 
     def save_one(tx, *arguments):
         if saved:
@@ -145,11 +145,11 @@ def test_a_run_that_was_stopped_goes_on(run, system, number, monkeypatch):
         saved.append(1)
         return save(tx, *arguments)
 
-    monkeypatch.setattr(cli.taking_over, "AT_ONCE", 1)
-    monkeypatch.setattr(cli.taking_over.commands, "take_over", save_one)
+    monkeypatch.setattr(cli.commands.legacy_import, "AT_ONCE", 1)
+    monkeypatch.setattr(cli.commands.legacy_import.commands, "take_over", save_one)
     code, first, _ = run(system)
     assert (code, len(first)) == (2, 1)
-    monkeypatch.setattr(cli.taking_over.commands, "take_over", save)
+    monkeypatch.setattr(cli.commands.legacy_import.commands, "take_over", save)
     code, second, _ = run(system)
     assert (code, len(second)) == (0, 3)
     assert second.items() >= first.items()
@@ -419,21 +419,21 @@ def test_files_come_with_their_cases_once_and_wait_for_the_check(run, system, nu
 
 def test_a_long_run_shows_its_progress_also_in_a_log(run, system, number, monkeypatch):
     system.add(number)
-    prepare = cli.taking_over.commands.prepare
+    prepare = cli.commands.legacy_import.commands.prepare
 
     def slowly(*arguments):
         wait_until("progress is shown", lambda: b"0 of 1 running cases done" in sys.stderr.buffer.getvalue())
         return prepare(*arguments)
 
-    monkeypatch.setattr(cli.progress, "INTERVAL", 0.01)
-    monkeypatch.setattr(cli.taking_over.commands, "prepare", slowly)
+    monkeypatch.setattr(cli.common.progress, "INTERVAL", 0.01)
+    monkeypatch.setattr(cli.commands.legacy_import.commands, "prepare", slowly)
     assert run(system)[0] == 0
 
 
 @pytest.mark.parametrize("limit", ["files.MAX_ROWS", "sheets.MAX_BYTES"])
 def test_files_beyond_a_limit_are_refused(run, system, number, monkeypatch, limit):
     system.add(number)
-    monkeypatch.setattr(f"cli.taking_over.{limit}", 0)
+    monkeypatch.setattr(f"cli.commands.legacy_import.{limit}", 0)
     code, listed, report = run(system)
     assert (code, listed) == (2, {})
     assert "Export the tables in parts" in report

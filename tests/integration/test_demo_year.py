@@ -8,9 +8,9 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import text
 
-from cli import invented_messages
-from cli.demo_year import count, have_written, last_month
-from cli.invented_cases import DEPARTMENT, Person, Staff, Year
+from cli.demo import sample_messages
+from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
+from cli.demo.sample_year import count, have_written, last_month
 from contracts.actors import Actor
 from contracts.id_numbers import with_check_digit
 from gateway.i18n import CATALOGUES
@@ -61,7 +61,7 @@ def session(cases_database):
 def rating_session(rating_database):
     """The database of `rating` with the invented messages, as it is after the night."""
     with rating_database.transaction() as session:
-        invented_messages.write(rating_transaction(session), PEOPLE, STAFF, LAST)
+        sample_messages.write(rating_transaction(session), PEOPLE, STAFF, LAST)
         said_store.save(session, LAST, LATER.date(), group(said_store.list_said(session, LAST)))
         yield session
         session.rollback()

@@ -11,7 +11,7 @@ import pytest
 from chassis.config.hardening_checks import BROKER_RIGHTS
 from chassis.messaging import management_api
 from chassis.observability import statusz
-from cli import hardening
+from cli.doctor import hardening
 from contracts import topology
 from contracts.broker_accounts import NAMES
 from onehall.local import database

@@ -13,7 +13,7 @@ import click
 import pytest
 from sqlalchemy import text
 
-from cli import demo_place
+from cli.demo import production_guard
 from services.identity import store
 from services.identity.access_log.commands import note_act
 from services.identity.access_log.domain import Look
@@ -269,9 +269,9 @@ def test_production_wants_an_address_and_no_demo(run, new_id):
 def test_a_database_with_people_and_without_the_demo_is_a_real_one(run, identity_database):
     run("demo", "seed")
     with identity_database.transaction() as session:
-        assert not session.execute(text(demo_place.IS_REAL[demo_place.IDENTITY])).scalar_one()
+        assert not session.execute(text(production_guard.IS_REAL[production_guard.IDENTITY])).scalar_one()
         session.execute(text("UPDATE accounts SET name = 'somebody' WHERE username = 'citizen'"))
-        assert session.execute(text(demo_place.IS_REAL[demo_place.IDENTITY])).scalar_one()
+        assert session.execute(text(production_guard.IS_REAL[production_guard.IDENTITY])).scalar_one()
         session.rollback()
 
 

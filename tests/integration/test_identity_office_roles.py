@@ -10,8 +10,8 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import SYSTEM, Actor
-from onehall.local.logins import Answered
-from onehall.local.wecom import Colleague
+from onehall.local.fakes.external_logins import Answered
+from onehall.local.fakes.wecom import Colleague
 from services.identity.accounts.roles import Post
 from services.identity.persons.closing import close_account
 from services.identity.staff import commands as staff

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from sqlalchemy import select, text
 
-from cli import logins
+from cli.doctor import external_logins
 from contracts.actors import SYSTEM
 from services.identity.accounts.roles import Post
 from services.identity.notices import office_tokens
@@ -28,10 +28,10 @@ pytestmark = pytest.mark.no_retry
 @pytest.fixture
 def findings(provider: OpenIdOffice, monkeypatch: pytest.MonkeyPatch) -> Any:
     """A function that returns what `doctor` finds about the office's staff."""
-    monkeypatch.setattr(logins, "identity_database", lambda: provider.driver.database)
+    monkeypatch.setattr(external_logins, "identity_database", lambda: provider.driver.database)
 
     def find() -> dict[str, int]:
-        lines = [finding.in_words() for finding in logins.read().findings()]
+        lines = [finding.in_words() for finding in external_logins.read().findings()]
         return {line.code: line.values["count"] for line in lines if line.values["upstream"] == provider.name}
 
     return find

@@ -12,8 +12,8 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import SYSTEM
-from onehall.local.logins import Answered
-from onehall.local.wecom import Colleague
+from onehall.local.fakes.external_logins import Answered
+from onehall.local.fakes.wecom import Colleague
 from services.identity.accounts.roles import Post
 from services.identity.notices import office_times
 from services.identity.signing_in import by_upstream

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from chassis.db.database import Database
-from onehall.local import sms_provider
+from onehall.local.fakes import sms_provider
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import NEWS_CHANNELS

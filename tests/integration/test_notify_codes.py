@@ -20,7 +20,7 @@ from contracts import security
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import CodeIssued, SecurityChanged
-from onehall.local import sms_provider
+from onehall.local.fakes import sms_provider
 from services.notify import commands, store
 from services.notify.api import ApiUnavailable
 from services.notify.choices import commands as choices

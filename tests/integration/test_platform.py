@@ -15,7 +15,7 @@ import pytest
 
 from onehall.local import broker, database
 from onehall.local.environment import is_ours
-from onehall.local.health import is_free
+from onehall.local.health_check import is_free
 from onehall.local.platform import Platform
 from onehall.local.supervision import supervisor_process
 from tests.processes import wait_until

@@ -21,7 +21,7 @@ from gateway.official_seals.documents import ASKED, OFD
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
-from onehall.local import seal_authority, seal_service
+from onehall.local.fakes import certificate_authority, seal_service
 from services.cases import commands
 from services.cases.results import abandoned_seals, metrics, queries, seal_store, sealing
 from services.cases.results import commands as commands_of_results
@@ -41,7 +41,7 @@ PDF = "application/pdf"
 @pytest.fixture(scope="module")
 def authority(tmp_path_factory):
     folder = tmp_path_factory.mktemp("seals")
-    seal_authority.create(folder)
+    certificate_authority.create(folder)
     return folder
 
 
@@ -592,7 +592,7 @@ def test_a_seal_counts_after_the_service_has_a_new_certificate(city, authority, 
     assert {"/Certs", "/CRLs"} <= catalogue["/DSS"].keys()
     assert b"OneHall local time".hex().encode() in before.lower()
 
-    seal_authority.renew(authority)
+    certificate_authority.renew(authority)
     city.download(newer)
     city.seal()
     assert city.sealed(older) == before

@@ -12,7 +12,7 @@ from chassis.messaging import broker_topology
 from contracts import topology
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, result_of
-from onehall.local import health
+from onehall.local import health_check
 from tests.processes import SLOW, running, wait_until
 
 
@@ -23,7 +23,7 @@ def rating(servers, amqp_uri):
     port = str(servers.ports["rating"])
     with running(["tests.integration.failing_rating"], servers.environment, ONEHALL_HTTP_PORT=port) as process:
         # otherwise the first call would have to outlast the start
-        wait_until("it runs", lambda: health.answers(int(port), "/healthz"))
+        wait_until("it runs", lambda: health_check.answers(int(port), "/healthz"))
         yield process
 
 

@@ -10,7 +10,7 @@ from uuid import uuid4
 
 import pytest
 
-from onehall.local import database, stored_files
+from onehall.local import database, file_backup
 from onehall.local.platform import Platform
 
 
@@ -48,7 +48,7 @@ def test_papers_may_come_and_go_while_they_are_copied(servers, papers, tmp_path,
 
     gone: list[Path] = []
     monkeypatch.setattr(shutil, "copy2", copy_while_people_work)
-    lost = stored_files.copy(tmp_path / "files", tmp_path / "copy", *administration)
+    lost = file_backup.copy(tmp_path / "files", tmp_path / "copy", *administration)
     # other tests have files in these databases, and no folder for them
     assert set(lost) & {folder.name for folder in papers} == {gone[0].name}, "its row is there, so the operator is told"
     for folder in papers:
@@ -58,5 +58,5 @@ def test_papers_may_come_and_go_while_they_are_copied(servers, papers, tmp_path,
 def test_only_the_papers_of_lost_cases_are_removed(servers, papers, tmp_path) -> None:
     of_a_lost_case = tmp_path / "files" / str(uuid4())
     of_a_lost_case.mkdir()
-    stored_files.remove_unnamed(tmp_path / "files", servers.ports["database"], servers.secret["database"])
+    file_backup.remove_unnamed(tmp_path / "files", servers.ports["database"], servers.secret["database"])
     assert sorted((tmp_path / "files").iterdir()) == papers

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from chassis.observability import dependency_health
-from cli import logins
-from cli.sights import Sight
+from cli.doctor import external_logins
+from cli.doctor.dependency_reports import Sight
 from services.identity.accounts.roles import Post
 from services.identity.upstreams import commands, store
 from services.identity.upstreams.kinds.known import KINDS
@@ -96,7 +96,7 @@ def test_removing_a_login_revokes_its_roles(provider, command, flags, verb, post
 
 
 def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch):
-    monkeypatch.setattr(logins, "identity_database", lambda: provider.driver.database)
+    monkeypatch.setattr(external_logins, "identity_database", lambda: provider.driver.database)
     parts = (
         dependency_health.upstream(provider.name),
         dependency_health.office(provider.name),
@@ -105,7 +105,9 @@ def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch)
 
     def reported(**later: float) -> set[str]:
         at = provider.driver.now + timedelta(**later)
-        return set(logins.read().without_removed({part: [Sight("logout-identity", "away", at, at)] for part in parts}))
+        return set(
+            external_logins.read().without_removed({part: [Sight("logout-identity", "away", at, at)] for part in parts})
+        )
 
     assert reported(seconds=1) == set(parts)
     assert reported(seconds=-1) == {dependency_health.BROKER}, "that was another login with this name"

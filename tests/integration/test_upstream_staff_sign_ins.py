@@ -7,8 +7,8 @@ from urllib.parse import parse_qsl, urlsplit
 
 import pytest
 
-from onehall.local.logins import Asked
-from onehall.local.wecom import Colleague
+from onehall.local.fakes.external_logins import Asked
+from onehall.local.fakes.wecom import Colleague
 from services.identity import store as identity_store
 from services.identity.staff.office_rules import read_rules
 from services.identity.upstreams import looks

@@ -11,8 +11,8 @@ import pytest
 
 from onehall.local import backup
 from onehall.local.backup import back_up, put_back
+from onehall.local.console import Failure
 from onehall.local.platform import Platform
-from onehall.local.report import Failure
 
 PORT = 20_000
 """A port at which nothing listens, because these tests do not start the platform."""

@@ -5,7 +5,7 @@ import pytest
 from bench.released.compare import compare
 from bench.released.ratios import NotMeasured, Quantity, Rounds
 from bench.released.versions import TODAY
-from bench.table import Table
+from bench.support.results_table import Table
 
 FILINGS = Quantity("filings a second", "", more_is_better=True)
 START = Quantity("start", "s")

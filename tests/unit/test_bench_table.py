@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from bench.table import Figure, Table, reason
+from bench.support.results_table import Figure, Table, reason
 from tests.processes import wait_until
 
 

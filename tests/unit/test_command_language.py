@@ -10,16 +10,17 @@ from pathlib import Path
 
 import pytest
 
-from cli import doctor, hardening, language
-from cli.answers import Line, State, answer
-from cli.findings import Finding
-from onehall.local import status, supervision, watching
-from onehall.local.report import Failure
+from cli.common import i18n
+from cli.common.findings import Finding
+from cli.common.output import Line, State, answer
+from cli.doctor import command, hardening
+from onehall.local import monitoring, status, supervision
+from onehall.local.console import Failure
 from tests.command_line import call_command
 from tests.support.repository import ROOT, find_files
 
 CHINESE = ("zh-Hans", "zh-Hant")
-SPEAKING = [*find_files("onehall/local", "*.py"), ROOT / "cli/answers.py"]
+SPEAKING = [*find_files("onehall/local", "*.py"), ROOT / "cli/common/output.py"]
 
 
 @pytest.mark.parametrize(
@@ -36,7 +37,7 @@ SPEAKING = [*find_files("onehall/local", "*.py"), ROOT / "cli/answers.py"]
     ],
 )
 def test_the_first_setting_that_is_there_counts(environment: dict[str, str], expected: str) -> None:
-    assert language.chosen(environment) == expected
+    assert i18n.chosen(environment) == expected
 
 
 def placeholders(text: str) -> list[str]:
@@ -46,7 +47,7 @@ def placeholders(text: str) -> list[str]:
 
 @pytest.mark.parametrize("translated", CHINESE)
 def test_every_finding_has_words_with_the_same_values(translated: str) -> None:
-    english, chinese = (language.catalogue(each, "findings") for each in ("en", translated))
+    english, chinese = (i18n.catalogue(each, "findings") for each in ("en", translated))
     assert english.keys() == chinese.keys()
     assert [key for key, text in english.items() if placeholders(text) != placeholders(chinese[key])] == []
 
@@ -54,7 +55,7 @@ def test_every_finding_has_words_with_the_same_values(translated: str) -> None:
 def said() -> set[str]:
     """Return every text that is handed to `say` as it stands, printed as the end of a phase of the start, or the reason
     of a failure that people read."""
-    texts = {status.DEMO, watching.MISSING, watching.NO_RULES, *supervision.REFUSALS.values()}
+    texts = {status.DEMO, monitoring.MISSING, monitoring.NO_RULES, *supervision.REFUSALS.values()}
     for source in SPEAKING:
         for node in ast.walk(ast.parse(source.read_text())):
             if isinstance(node, ast.Call) and re.search(r"\b(say|phase|Failure)$", ast.unparse(node.func)):
@@ -64,7 +65,7 @@ def said() -> set[str]:
 
 @pytest.mark.parametrize("translated", CHINESE)
 def test_what_a_local_platform_says_is_translated(translated: str) -> None:
-    known = language.catalogue(translated, "commands")
+    known = i18n.catalogue(translated, "commands")
     assert len(said()) > 20
     assert said() - known.keys() == set()
     assert [text for text in known if placeholders(text) != placeholders(known[text])] == []
@@ -78,7 +79,7 @@ def test_no_translation_is_left_over(translated: str) -> None:
         for node in ast.walk(ast.parse(source.read_text()))
         if isinstance(node, ast.Constant)
     }
-    assert language.catalogue(translated, "commands").keys() - written == set()
+    assert i18n.catalogue(translated, "commands").keys() - written == set()
 
 
 def test_a_failure_is_read_in_chinese_and_stays_english_for_set_up(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -116,7 +117,7 @@ def test_the_next_step_for_a_weak_setting_is_in_the_language_of_the_rest(
 ) -> None:
     monkeypatch.setenv("ONEHALL_RPC_SECRET", "short")
     lines = {found.code: found.in_words(spoken) for found in hardening._about_settings([])}
-    assert lines["weak-short"].next == language.catalogue(spoken, "findings")["weak.short.next"]
+    assert lines["weak-short"].next == i18n.catalogue(spoken, "findings")["weak.short.next"]
     assert [line.code for line in lines.values() if line.state == State.WELL and line.next] == []
 
 
@@ -128,10 +129,10 @@ def test_hardening_says_that_it_does_not_compare_the_secrets_of_processes(monkey
 
 
 def test_english_reads_no_catalogue_and_looks_as_before(capsys: pytest.CaptureFixture[str]) -> None:
-    language.catalogue.cache_clear()
+    i18n.catalogue.cache_clear()
     told = printed(capsys, Line(State.WRONG, "登录 x", "refuses us", hurt="nobody can sign in", next="timedatectl"))
     assert told == ("WRONG 登录 x  refuses us\n            effect: nobody can sign in\n            next: timedatectl\n")
-    assert language.catalogue.cache_info().misses == 0
+    assert i18n.catalogue.cache_info().misses == 0
 
 
 def test_programs_read_the_same_with_every_language(
@@ -155,5 +156,5 @@ def test_the_doctor_says_in_the_language_of_people_that_there_is_no_platform(
     monkeypatch.setenv("ONEHALL_STATE", str(tmp_path))
     monkeypatch.setenv("LC_ALL", locale)
     with pytest.raises(SystemExit, match=expected) as ended:
-        doctor.doctor.main(more, standalone_mode=False)
+        command.doctor.main(more, standalone_mode=False)
     assert str(tmp_path / "environment") in str(ended.value)

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from cli import demo, demo_people, demo_place, demo_seed, demo_year
+from cli.demo import api_helpers, production_guard, sample_year, seed, stories
 from tests.command_line import call_command
 
 LOCAL = {
@@ -27,8 +27,8 @@ ELSEWHERE = {
 def asked(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[str]:
     """The addresses at which the commands would sign somebody in. The local platform was started as `LOCAL` says."""
     addresses: list[str] = []
-    monkeypatch.setattr(demo_people, "get_token", lambda base, _: addresses.append(base) or "a token")
-    monkeypatch.setattr(demo_people, "file_case", lambda base, **_: addresses.append(base) or "a number")
+    monkeypatch.setattr(api_helpers, "get_token", lambda base, _: addresses.append(base) or "a token")
+    monkeypatch.setattr(api_helpers, "file_case", lambda base, **_: addresses.append(base) or "a number")
     monkeypatch.setenv("ONEHALL_STATE", str(tmp_path))
     write(tmp_path, LOCAL)
     return addresses
@@ -66,9 +66,9 @@ def test_a_local_platform_may_have_an_address_for_others(asked: list[str], tmp_p
 def invented(asked: list[str], monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """The commands that have begun to invent people. Nobody but the commands themselves says where."""
     begun: list[str] = []
-    for module, name in ((demo_seed, "create"), (demo_year, "invent"), (demo, "play")):
+    for module, name in ((seed, "create"), (sample_year, "invent"), (stories, "play")):
         monkeypatch.setattr(module, name, lambda *_, name=name: begun.append(name))
-    monkeypatch.setattr(demo_place, "is_real", lambda _, address: "real" in address)
+    monkeypatch.setattr(production_guard, "is_real", lambda _, address: "real" in address)
     for name in LOCAL:
         # the commands set what the shell does not, and without the first line it would stay there after the test
         monkeypatch.setenv(name, "")

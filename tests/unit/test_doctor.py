@@ -19,12 +19,21 @@ from chassis.db.postgres import fault_of
 from chassis.observability import dependency_health, statusz
 from chassis.relay.consumer_progress import Waiting
 from chassis.relay.queue_depths import Depths
-from cli import at_once, causes, clocks, databases, doctor, next_steps, processes, queues
-from cli.answers import Line, State, answer
-from cli.doctor import _about_alerts, _about_calendar, _about_disk, _about_processes, _about_proxies, _about_stand_ins
-from cli.findings import Finding
-from cli.processes import Told
-from cli.sights import Sight, standing_fault
+from cli.commands import queues
+from cli.common import next_steps, parallel, process_status
+from cli.common.findings import Finding
+from cli.common.output import Line, State, answer
+from cli.common.process_status import Told
+from cli.doctor import clock_skew, command, databases, root_causes
+from cli.doctor.command import (
+    _about_alerts,
+    _about_calendar,
+    _about_disk,
+    _about_processes,
+    _about_proxies,
+    _about_stand_ins,
+)
+from cli.doctor.dependency_reports import Sight, standing_fault
 from contracts import topology
 
 NOW = datetime.now(UTC)
@@ -102,8 +111,8 @@ def test_what_does_not_answer_holds_up_nothing_else(monkeypatch):
         released.wait(60)
         ended.set()
 
-    monkeypatch.setattr(at_once.queue, "SimpleQueue", Answers)
-    found = at_once.look({"slow": slow, "quick": lambda: "here"}, seconds=0.2)
+    monkeypatch.setattr(parallel.queue, "SimpleQueue", Answers)
+    found = parallel.look({"slow": slow, "quick": lambda: "here"}, seconds=0.2)
     assert not ended.is_set()
     released.set()
     assert round(max(waits), 3) <= 0.2, "it waits no longer than it was told to"
@@ -302,12 +311,12 @@ def test_the_fullest_disk_of_a_city_s_platform_is_named(monkeypatch, free_gb, st
 
 def test_a_clock_is_compared_with_the_time_of_its_response(monkeypatch):
     then = NOW - timedelta(minutes=1)
-    monkeypatch.setattr(processes, "datetime", SimpleNamespace(now=lambda _: then))
+    monkeypatch.setattr(process_status, "datetime", SimpleNamespace(now=lambda _: then))
     response = httpx2.Response(200, json={"now": then.isoformat()}, request=httpx2.Request("GET", "http://127.0.0.1"))
     monkeypatch.setattr(httpx2, "get", lambda *_, **__: response)
-    (told,) = processes.ask_local({"cases": 1})
+    (told,) = process_status.ask_local({"cases": 1})
     assert told.said
-    assert list(clocks.find([told])) == [], "other checks have taken a minute since"
+    assert list(clock_skew.find([told])) == [], "other checks have taken a minute since"
 
 
 @pytest.mark.parametrize(
@@ -325,7 +334,7 @@ def test_one_wrong_clock_is_one_finding(here, database, code):
     told = [
         replace(each, requested=(at := datetime.fromisoformat(there) - timedelta(seconds=here), at)) for each in told
     ]
-    (found,) = clocks.find(told)
+    (found,) = clock_skew.find(told)
     assert (found.state, found.code, found.values["seconds"]) == (State.WRONG, code, max(here, database))
     assert "cases, notify, rating" in found.in_words("zh-Hans").says
 
@@ -334,10 +343,12 @@ def faults_with(monkeypatch, parts):
     """Return what `doctor` finds wrong on a platform whose processes all report these faults."""
     seen = {part: {"fault": fault, "since": NOW.isoformat(), "at": NOW.isoformat()} for part, fault in parts.items()}
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
-    monkeypatch.setattr(processes, "ask_all", lambda: [saying(each.name, parts=seen) for each in topology.processes()])
+    monkeypatch.setattr(
+        process_status, "ask_all", lambda: [saying(each.name, parts=seen) for each in topology.processes()]
+    )
     for check in ("databases.look", "locks.find", "endings.find", "officers.find", "wrong_results.find", "logins.read"):
         monkeypatch.setattr(f"cli.{check}", lambda *_: [])
-    return [found for found in doctor._find() if found.state == State.WRONG]
+    return [found for found in command._find() if found.state == State.WRONG]
 
 
 @pytest.mark.parametrize(
@@ -372,7 +383,7 @@ def test_what_waits_for_a_lock_or_a_process_is_no_finding_of_its_own():
         databases._failing("cases", "away"),
         Finding(State.UNSEEN, "stored-unseen"),
     ]
-    assert causes.without_effects([*effects, *kept]) == kept
+    assert root_causes.without_effects([*effects, *kept]) == kept
 
 
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant"])
@@ -392,4 +403,4 @@ def test_every_part_has_a_chinese_name(language):
         )
     ]
     parts = {*fixed, *named} - {dependency_health.DATABASE, dependency_health.BLOCKED}
-    assert [part for part in parts if doctor._about_part(part, []).in_words(language).what.isascii()] == []
+    assert [part for part in parts if command._about_part(part, []).in_words(language).what.isascii()] == []

@@ -8,7 +8,7 @@ import pytest
 
 from chassis.net import tls_expiry
 from chassis.util.yaml_files import read_shipped
-from cli import endings
+from cli.doctor import expiries
 from tests.support.repository import ROOT
 
 DEPARTMENTS = ROOT / "deploy/compose/departments.yml"
@@ -21,7 +21,7 @@ def named_by_doctor(monkeypatch: pytest.MonkeyPatch, settings: dict[str, str], e
     monkeypatch.setattr(tls_expiry, "end_of", end_of)
     for name, value in ({"ONEHALL_BASE_URL": "https://hall.example"} | settings).items():
         monkeypatch.setenv(name, value)
-    return [found.values["name"] for found in endings._of_servers()]
+    return [found.values["name"] for found in expiries._of_servers()]
 
 
 @pytest.mark.parametrize("port", [443, 5671])

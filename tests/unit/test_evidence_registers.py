@@ -10,9 +10,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from onehall.local import evidence_registers
-from onehall.local.evidence_registers import BIRTHS, HOSPITAL_SECRET, HOUSEHOLDS_SECRET
-from onehall.local.registry import CLIENT_ID, Register, demo_names, make_server
+from onehall.local.fakes import evidence_registries
+from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, HOUSEHOLDS_SECRET
+from onehall.local.fakes.population_registry import CLIENT_ID, Register, demo_names, make_server
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.files import shipped
 from services.cases.registries import adapter
@@ -110,7 +110,7 @@ def test_no_answer_is_no_answer(url: str, number: str, word: str, retry_after: f
 
 def test_a_slow_one_is_waited_for_only_so_long(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(adapter, "ANSWER_SECONDS", 0.2)
-    monkeypatch.setattr(evidence_registers, "SLOW_SECONDS", 0.6)
+    monkeypatch.setattr(evidence_registries, "SLOW_SECONDS", 0.6)
     (answer,) = ask(f"{url}/hospital", birth("W000000001"))
     assert isinstance(answer, NoAnswer)
     assert answer.word in ("timeout", "ReadTimeout")

@@ -11,9 +11,10 @@ from pathlib import Path
 import pytest
 
 from chassis.observability import dependency_health
-from cli import consequences, findings
-from cli.answers import State, answer
-from cli.findings import Finding
+from cli.common import findings
+from cli.common.findings import Finding
+from cli.common.output import State, answer
+from cli.doctor import impact
 from contracts import topology
 
 FOUND_BY = (
@@ -66,7 +67,7 @@ def test_no_words_are_left_over():
 
 def test_every_process_and_part_says_who_is_hurt_without_it():
     for process in topology.processes():
-        assert consequences.without_process(process.name) == f"without.{process.name}"
+        assert impact.without_process(process.name) == f"without.{process.name}"
     ours = (
         dependency_health.BROKER,
         dependency_health.BROKER_MANAGEMENT,
@@ -75,8 +76,8 @@ def test_every_process_and_part_says_who_is_hurt_without_it():
         dependency_health.SCANNER,
     )
     for part in (*ours, "register x", "provider x"):
-        assert consequences.without_part(part) in TEXTS
-        assert consequences.name_of(part) in TEXTS
+        assert impact.without_part(part) in TEXTS
+        assert impact.name_of(part) in TEXTS
     for service in topology.SERVICES:
         assert {f"read-only.{service}", f"away.{service}"} <= TEXTS.keys()
 

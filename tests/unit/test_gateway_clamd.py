@@ -15,7 +15,7 @@ from deploy.check import compose
 from gateway.files.errors import FileRefused
 from gateway.files.virus_scanner import Clamd, ScannerAway
 from gateway.files.zip_validation import MOST_UNPACKED
-from onehall.local.virus_scanner import EICAR
+from onehall.local.fakes.virus_scanner import EICAR
 from tests.processes import wait_until
 from tests.support.repository import ROOT
 from tests.unit import files

@@ -31,7 +31,7 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name, receive
 from gateway.files.virus_scanner import Clamd, Nobody, ScannerAway
 from gateway.problems import Problem, problem_of
-from onehall.local import virus_scanner
+from onehall.local.fakes import virus_scanner
 from tests import videos
 from tests.unit import files
 from tests.unit.files import MEGABYTE, PDF

@@ -14,8 +14,8 @@ from click.testing import CliRunner
 
 from chassis.broker_definitions import definitions
 from chassis.config.hardening_checks import BROKER_RIGHTS
-from cli import doctor, hardening, policies
-from cli.answers import State
+from cli.common.output import State
+from cli.doctor import command, hardening, network_policies
 from contracts.broker_accounts import NAMES, accounts
 from services.identity import broker_rights
 
@@ -64,7 +64,7 @@ def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch
     environment = {"ONEHALL_ENVIRONMENT": "local", "KUBERNETES_SERVICE_HOST": "cluster"}
 
     def lines(*more: str) -> dict[str, Any]:
-        told = CliRunner().invoke(doctor.doctor, ["--hardening", "--json", *more], BASE.read_bytes(), environment)
+        told = CliRunner().invoke(command.doctor, ["--hardening", "--json", *more], BASE.read_bytes(), environment)
         return {line["code"]: line for line in json.loads(told.stdout)["lines"] if "policies" in line["code"]}
 
     (found,) = lines("--policies", "-").values()
@@ -86,7 +86,7 @@ def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch
 )
 def test_a_list_from_the_cluster_is_judged(spec: dict[str, Any], is_open: bool) -> None:
     listed = {"kind": "List", "items": [{"kind": "NetworkPolicy", "metadata": {"name": "mail"}, "spec": spec}]}
-    found = policies.judge(yaml.safe_dump(listed).encode()).in_words()
+    found = network_policies.judge(yaml.safe_dump(listed).encode()).in_words()
     assert found.code == ("policies-open" if is_open else "policies-closed")
 
 
@@ -95,7 +95,7 @@ def test_a_list_from_the_cluster_is_judged(spec: dict[str, Any], is_open: bool) 
 )
 def test_what_has_no_policies_is_not_called_well(text: bytes) -> None:
     with pytest.raises(click.ClickException) as refused:
-        policies.judge(text)
+        network_policies.judge(text)
     assert "secret" not in refused.value.message
 
 

@@ -11,8 +11,8 @@ import httpx2
 import pytest
 from pydantic import SecretStr
 
-from onehall.local import wecom
-from onehall.local.wecom import Colleague
+from onehall.local.fakes import wecom
+from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import (
     Away,

@@ -13,8 +13,8 @@ import pytest
 from pydantic import SecretStr
 
 from contracts.id_numbers import with_check_digit
-from onehall.local import zheliban
-from onehall.local.logins import Answered, Asked
+from onehall.local.fakes import zheliban
+from onehall.local.fakes.external_logins import Answered, Asked
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import (
     Away,

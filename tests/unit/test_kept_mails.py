@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from cli import kept_mails
-from cli.kept_mails import KeptMails
+from cli.demo import mailbox
+from cli.demo.mailbox import KeptMails
 
 
 @pytest.fixture
@@ -40,8 +40,8 @@ def test_the_oldest_email_comes_first_even_after_the_machine_was_started_again(f
 def test_who_waits_for_an_email_reads_neither_former_ones_nor_any_of_them_twice(folder, monkeypatch):
     former = keep(folder, "1.1.localhost", "former", at=1_000)
     parsed = []
-    parse = kept_mails.message_from_bytes
-    monkeypatch.setattr(kept_mails, "message_from_bytes", lambda raw, **more: parsed.append(raw) or parse(raw, **more))
+    parse = mailbox.message_from_bytes
+    monkeypatch.setattr(mailbox, "message_from_bytes", lambda raw, **more: parsed.append(raw) or parse(raw, **more))
     mails = KeptMails(folder, only_new=True)
     former.rename(folder / "cur" / f"{former.name}:2,S")
     assert subjects(mails) == []

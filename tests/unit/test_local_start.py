@@ -1,8 +1,8 @@
 """What a local platform loads while its broker starts."""
 
 from contracts.topology import SERVICES
-from onehall.local.programs import all_programs, before_broker
 from onehall.local.state import State, ports_for
+from onehall.local.supervisor_config import all_programs, before_broker
 
 ELSEWHERE = dict.fromkeys(("AMQP_URI", *(f"ONEHALL_{name.upper()}_DATABASE_URL" for name in SERVICES)), "elsewhere")
 

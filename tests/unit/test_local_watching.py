@@ -5,10 +5,10 @@ import shutil
 import pytest
 
 from contracts.topology import SERVICES
-from onehall.local import watching
+from onehall.local import monitoring
 from onehall.local.platform import Platform
-from onehall.local.programs import all_programs
 from onehall.local.state import State, ports_for
+from onehall.local.supervisor_config import all_programs
 
 ELSEWHERE = dict.fromkeys(("AMQP_URI", *(f"ONEHALL_{name.upper()}_DATABASE_URL" for name in SERVICES)), "elsewhere")
 
@@ -33,7 +33,7 @@ def test_the_watch_is_there_for_who_asks_for_it(tmp_path):
 
 @pytest.mark.usefixtures("installed")
 def test_each_replica_is_looked_at_under_the_name_of_its_process():
-    content = watching.configuration([("cases", 1), ("cases", 2), ("database", 3)], 4)
+    content = monitoring.configuration([("cases", 1), ("cases", 2), ("database", 3)], 4)
     (job,) = content["scrape_configs"]
     assert [(each["targets"], each["labels"]["process"]) for each in job["static_configs"]] == [
         (["127.0.0.1:1"], "cases"),
@@ -44,7 +44,7 @@ def test_each_replica_is_looked_at_under_the_name_of_its_process():
 def test_without_it_the_platform_starts_and_one_line_says_what_to_install(tmp_path, monkeypatch):
     monkeypatch.setattr(shutil, "which", lambda _name: None)
     assert "prometheus" not in _programs(tmp_path, ONEHALL_OBSERVE="1")
-    hindrance = watching.hindrance()
+    hindrance = monitoring.hindrance()
     assert "apt-get install prometheus prometheus-alertmanager" in hindrance
     assert "\n" not in hindrance
 

@@ -8,8 +8,8 @@ import pytest
 from click.testing import CliRunner
 
 from chassis.util.yaml_files import read_shipped
-from cli import machines, sizing
-from cli.machines import Machine, Part
+from cli.sizing import command, machines
+from cli.sizing.machines import Machine, Part
 from tests.support.repository import ROOT
 
 PARTS = {
@@ -52,7 +52,7 @@ def test_no_disk_alert_comes_within_the_first_year(stored: int) -> None:
 
 @pytest.mark.parametrize(("people", "has_compose"), [(300_000, True), (3_000_000, False)])
 def test_the_command_says_first_what_to_order(people: int, has_compose: bool) -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", str(people)]).output
+    told = CliRunner().invoke(command.size, ["--people", str(people)]).output
     assert "three machines" in told.partition("PostgreSQL")[0]
     assert ("one machine with" in told) == has_compose
 
@@ -64,7 +64,7 @@ ROWS = re.findall(r"^\| ([\d,]{6,}) \|(.*memory.*)\|$", PAGES[0], re.MULTILINE)
 
 @pytest.mark.parametrize(("people", "row"), ROWS)
 def test_the_manual_says_what_the_command_says(people: str, row: str) -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", people.replace(",", "")]).output
+    told = CliRunner().invoke(command.size, ["--people", people.replace(",", "")]).output
     disks = re.findall(r"another machine with 2 cores, 4 GB of memory and ([\d,]+ GB)", told)
     assert len(disks) == 3
     assert all(f"| {people} | {' | '.join(disks)} |" in page for page in PAGES)
@@ -81,14 +81,14 @@ def test_the_manual_says_how_long_restores_took() -> None:
     rows = [
         f"| {cases:,} | {each['gigabytes']:.1f} GB | {each['documents']:,} |"
         f" {each['databases']:.0f} s | {each['files']:.0f} s | {each['start']:.0f} s |"
-        for cases, each in read_shipped(sizing.COSTS)["restored"].items()
+        for cases, each in read_shipped(command.COSTS)["restored"].items()
     ]
     for page in PAGES:
         assert "\n".join(rows) in page
 
 
 def test_the_manual_says_how_long_a_restore_takes() -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", "3000000"]).output
+    told = CliRunner().invoke(command.size, ["--people", "3000000"]).output
     databases, files = re.findall(r"(\d+) h for", told)
     english, chinese = PAGES
     assert f"takes {databases} h for the databases and {files} h for the files" in english

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from cli.offline import composed, debian, sums, wheels
-from cli.offline.making import Making, NotFetched
+from cli.offline import checksums, compose_images, debian_packages, wheels
+from cli.offline.fetch_helpers import Making, NotFetched
 from onehall.local.state import ROOT
 from tests.command_line import call_command
 from tests.compose import project
@@ -62,8 +62,8 @@ def release(folder: Path, changed: str) -> None:
     """Make the folder a newer one, in which this file of Compose has changed."""
     with (folder / "compose/files" / changed).open("a") as file:
         file.write("# newer\n")
-    (folder / sums.NAME).unlink()
-    sums.write(folder)
+    (folder / checksums.NAME).unlink()
+    checksums.write(folder)
 
 
 def test_the_other_machine_gets_the_same_services_and_secrets_of_its_own(machine, folder):
@@ -76,7 +76,7 @@ def test_the_other_machine_gets_the_same_services_and_secrets_of_its_own(machine
     assert here.keys() == there.keys()
     for name, service in there.items():
         assert f"{service.image.replace('/', '-').replace(':', '-')}.tar" in calls, "its image is loaded"
-        more = {"pull_policy": "never"} if service.image == composed.OURS else {}
+        more = {"pull_policy": "never"} if service.image == compose_images.OURS else {}
         described = {key: value for key, value in here[name].described.items() if key != "build"}
         assert service.described == described | more
     assert [series for series in ("4.1", "4.2", "4.3") if f"rabbitmq-{series}-management.tar" not in calls] == []
@@ -136,11 +136,11 @@ def test_kubernetes_gets_all_that_its_guide_names(folder):
 
 @pytest.mark.parametrize("pin", ["", "@sha256:" + "0" * 64])
 def test_arm64_gets_a_virus_scanner_that_is_built_for_it(machine, monkeypatch, pin):
-    monkeypatch.setattr(composed, "FILES", ("docker-compose.yml", "deploy/compose"))
+    monkeypatch.setattr(compose_images, "FILES", ("docker-compose.yml", "deploy/compose"))
     checkout = machine / "checkout"
     shutil.copytree(ROOT / "deploy/compose", checkout / "deploy/compose", ignore=shutil.ignore_patterns("own"))
     (checkout / "docker-compose.yml").write_text(f"services:\n  clamav:\n    image: clamav/clamav:1.4{pin}\n")
-    composed.fetch(Making(machine / "folder", "arm64", checkout))
+    compose_images.fetch(Making(machine / "folder", "arm64", checkout))
     calls = (machine / "calls").read_text()
     assert "pull --platform linux/arm64 clamav/clamav-debian:1.4\n" in calls
     assert "clamav/clamav:" not in calls
@@ -171,8 +171,8 @@ def copy_over_an_older_one(folder: Path) -> str:
 
 
 def stop_copying(folder: Path) -> str:
-    text = (folder / sums.NAME).read_text()
-    (folder / sums.NAME).write_text(text[: len(text) // 2])
+    text = (folder / checksums.NAME).read_text()
+    (folder / checksums.NAME).write_text(text[: len(text) // 2])
     return "not copied completely"
 
 
@@ -235,7 +235,7 @@ def test_a_full_disk_is_named_and_leaves_nothing(machine, monkeypatch):
     def fill(_):
         raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
 
-    monkeypatch.setattr(sums, "write", fill)
+    monkeypatch.setattr(checksums, "write", fill)
     code, _, errors = call_command({}, "offline", "--for", "compose", str(machine / "folder"))
     assert (code, errors.count("\n")) == (2, 1)
     assert "No space left on device" in errors
@@ -251,11 +251,11 @@ http://packages.example/ bookworm main A Vendor
 http://packages.example/postgresql/ bookworm-pgdg main apt.postgresql.org
 """
     monkeypatch.setattr(
-        debian.platform, "freedesktop_os_release", lambda: {"ID": "debian", "VERSION_CODENAME": "bookworm"}
+        debian_packages.platform, "freedesktop_os_release", lambda: {"ID": "debian", "VERSION_CODENAME": "bookworm"}
     )
-    monkeypatch.setattr(debian, "_KEYS", Path("/"))
-    monkeypatch.setattr(debian, "run", lambda *_: known)
-    assert [line.split()[2:] for line in debian._sources("trixie").splitlines()] == [
+    monkeypatch.setattr(debian_packages, "_KEYS", Path("/"))
+    monkeypatch.setattr(debian_packages, "run", lambda *_: known)
+    assert [line.split()[2:] for line in debian_packages._sources("trixie").splitlines()] == [
         ["http://mirror.example/debian-security/", "trixie-security", "main"],
         ["http://mirror.example/debian/", "trixie", "main"],
     ]

@@ -12,8 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from cli.offline import sums
-from cli.offline.making import MACHINES
+from cli.offline import checksums
+from cli.offline.fetch_helpers import MACHINES
 from onehall.local.state import ROOT
 from tests.compose.containers import in_a_machine, why_not
 
@@ -52,7 +52,7 @@ def install(tmp_path):
         (folder / "install-packages.sh").touch()
         names = {machine: name for name, machine in MACHINES.items()}
         (folder / "architecture").write_text(names[platform.machine()])
-        sums.write(folder)
+        checksums.write(folder)
     (tmp_path / "bin").mkdir()
     (tmp_path / "bin/python3").write_text(PYTHON)
     (tmp_path / "bin/python3").chmod(0o755)

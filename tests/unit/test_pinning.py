@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from deploy import pinning
+from deploy import pin_images
 from onehall.local.state import ROOT
 from tests.compose import project
 
@@ -20,7 +20,7 @@ DIGEST = "sha256:" + "ab" * 32
 
 @pytest.fixture
 def checkout(tmp_path: Path) -> Path:
-    for name in pinning.FILES:
+    for name in pin_images.FILES:
         shutil.copy(ROOT / name, tmp_path / name)
     return tmp_path
 
@@ -34,7 +34,7 @@ def docker(script: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_every_image_of_others_is_pinned_and_keeps_its_tag(checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     docker(f"""echo '{{"digest": "{DIGEST}"}}'""", checkout, monkeypatch)
     before = _services(checkout)
-    pinned = pinning.pin(checkout)
+    pinned = pin_images.pin(checkout)
     assert "postgres:17-bookworm" in pinned
     after = _services(checkout)
     for name, service in after.items():
@@ -42,7 +42,7 @@ def test_every_image_of_others_is_pinned_and_keeps_its_tag(checkout: Path, monke
         former = before[name]["image"].partition("@")[0]
         assert service["image"] == (before[name]["image"] if is_ours else f"{former}@{DIGEST}")
     assert re.search(rf"^ARG BASE=python:\S+@{DIGEST}$", (checkout / "Dockerfile").read_text(), re.MULTILINE)
-    assert pinning.pin(checkout) == {}, "the second time, nothing is new"
+    assert pin_images.pin(checkout) == {}, "the second time, nothing is new"
     assert project.read(checkout, _variables()), "the file can still be read"
 
 
@@ -60,9 +60,9 @@ def test_nothing_is_changed_if_a_registry_does_not_answer(
     checkout: Path, monkeypatch: pytest.MonkeyPatch, script: str, says: str
 ) -> None:
     docker(script, checkout, monkeypatch)
-    with pytest.raises(pinning.Unanswered, match=says):
-        pinning.pin(checkout)
-    for name in pinning.FILES:
+    with pytest.raises(pin_images.Unanswered, match=says):
+        pin_images.pin(checkout)
+    for name in pin_images.FILES:
         assert (checkout / name).read_text() == (ROOT / name).read_text()
 
 

@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local import postgres_programs
-from onehall.local.postgres_programs import PROGRAMS, find_program, find_programs, version_of_data
-from onehall.local.report import Failure
+from onehall.local import postgres_binaries
+from onehall.local.console import Failure
+from onehall.local.postgres_binaries import PROGRAMS, find_program, find_programs, version_of_data
 
 
 def server(folder: Path, version: str) -> Path:
@@ -36,12 +36,12 @@ def test_a_package_of_the_system_comes_before_the_wheel(
     environment: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     installed = server(tmp_path / "installed", "17.2 (Debian 17.2-1)")
-    monkeypatch.setattr(postgres_programs, "_installed", lambda: iter([installed]))
+    monkeypatch.setattr(postgres_binaries, "_installed", lambda: iter([installed]))
     assert find_programs(environment) == installed
 
 
 def test_conda_forge_comes_before_the_python_package(environment: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(postgres_programs, "_installed", lambda: iter([]))
+    monkeypatch.setattr(postgres_binaries, "_installed", lambda: iter([]))
     from_conda = server(environment / "programs/postgresql99/bin", "99.2")
     assert find_programs(environment, 99) == from_conda
 
@@ -50,7 +50,7 @@ def test_a_version_that_is_too_old_is_left_alone(
     environment: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = server(tmp_path / "old", "14.9")
-    monkeypatch.setattr(postgres_programs, "_installed", lambda: iter([old]))
+    monkeypatch.setattr(postgres_binaries, "_installed", lambda: iter([old]))
     assert find_program("initdb", environment).parent.parent.name == "pginstall99"
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.offline.composed import BROKERS
+from cli.offline.compose_images import BROKERS
 from onehall.local.state import ROOT
 from tests.compose import project
 from tests.debian_servers import require_command

@@ -13,9 +13,9 @@ import pytest
 
 from deploy.setup import debian, environment
 from deploy.setup.__main__ import provide_programs
-from deploy.setup.alone import alone, is_being_set_up
-from deploy.setup.made_from import MadeFrom
+from deploy.setup.build_stamps import MadeFrom
 from deploy.setup.pip_settings import uv_environment
+from deploy.setup.setup_lock import alone, is_being_set_up
 from deploy.setup.steps import StepFailed, Steps
 from tests.processes import wait_until
 

@@ -12,19 +12,19 @@ from click.testing import CliRunner
 
 from bench import costs_file
 from chassis.util.yaml_files import read_shipped
-from cli import sizing
-from cli.sizing import Use, compute
+from cli.sizing import command
+from cli.sizing.command import Use, compute
 from contracts import topology
 from deploy.check import kustomize
 
-COSTS = read_shipped(sizing.COSTS)
+COSTS = read_shipped(command.COSTS)
 PROCESSES = {process.name for process in topology.processes() if not process.is_optional}
 
 
 def test_the_measured_costs_name_every_process() -> None:
     assert COSTS["megabytes"].keys() == PROCESSES
     for act in ("filing", "page", "sign-in"):
-        assert COSTS["milliseconds"][act].keys() <= PROCESSES | {*sizing.OTHERS}
+        assert COSTS["milliseconds"][act].keys() <= PROCESSES | {*command.OTHERS}
         assert COSTS["milliseconds"][act]["gateway"] > 0
 
 
@@ -40,9 +40,9 @@ def test_the_replicas_carry_the_busiest_hour(people: int) -> None:
     found = compute(people, Use(), COSTS)
     assert found.replicas.keys() == PROCESSES
     for name, count in found.replicas.items():
-        assert count >= sizing.LEAST
+        assert count >= command.LEAST
         if not name.startswith(("relay-", "webhooks-")):
-            assert found.cores[name] / count <= sizing.BUSY
+            assert found.cores[name] / count <= command.BUSY
 
 
 def test_the_busiest_hour_is_computed_by_hand() -> None:
@@ -54,11 +54,11 @@ def test_the_busiest_hour_is_computed_by_hand() -> None:
 
 
 def test_the_command_prints_what_it_computes() -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", "3000000"])
+    told = CliRunner().invoke(command.size, ["--people", "3000000"])
     assert told.exit_code == 0, told.output
     assert "PostgreSQL" in told.output
     assert COSTS["machine"] in told.output
-    found = json.loads(CliRunner().invoke(sizing.size, ["--people", "3000000", "--json"]).output)
+    found = json.loads(CliRunner().invoke(command.size, ["--people", "3000000", "--json"]).output)
     assert math.isclose(found["acts"]["page"], compute(3_000_000, Use(), COSTS).acts["page"])
 
 
@@ -94,11 +94,11 @@ def test_costs_of_another_machine_change_the_answer(tmp_path: Path) -> None:
     costs_file.write(tmp_path / "costs.yaml", COSTS | {"milliseconds": twice, "restored": a_second_each})
     asked = ["--people", "1000000", "--json"]
     ours, theirs = (
-        json.loads(CliRunner().invoke(sizing.size, [*asked, *more]).output)["cores"]["gateway"]
+        json.loads(CliRunner().invoke(command.size, [*asked, *more]).output)["cores"]["gateway"]
         for more in ([], ["--costs", str(tmp_path / "costs.yaml")])
     )
     assert theirs == pytest.approx(2 * ours)
-    told = CliRunner().invoke(sizing.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")]).output
+    told = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")]).output
     assert "842 h for the files" in told, "3,000,000 s, and eight hours to copy them back"
 
 
@@ -107,32 +107,32 @@ def test_costs_of_another_machine_change_the_answer(tmp_path: Path) -> None:
     [
         ("", "everything"),
         ("measured: today", "machine"),
-        (sizing.COSTS.read_text().replace("  200000:", "  300000:"), "restored.200000"),
-        (re.sub("gigabytes: .*", "gigabytes: 1", sizing.COSTS.read_text()), "gigabytes"),
-        (sizing.COSTS.read_text().replace("gateway: 140", "gateway: much"), "megabytes.gateway"),
-        (sizing.COSTS.read_text().replace("gateway: 140", "gateway: -1"), "megabytes.gateway"),
+        (command.COSTS.read_text().replace("  200000:", "  300000:"), "restored.200000"),
+        (re.sub("gigabytes: .*", "gigabytes: 1", command.COSTS.read_text()), "gigabytes"),
+        (command.COSTS.read_text().replace("gateway: 140", "gateway: much"), "megabytes.gateway"),
+        (command.COSTS.read_text().replace("gateway: 140", "gateway: -1"), "megabytes.gateway"),
         ("a: [", "line"),
     ],
 )
 def test_costs_that_are_not_whole_are_refused(tmp_path: Path, text: str, fault: str) -> None:
     (tmp_path / "costs.yaml").write_text(text)
-    told = CliRunner().invoke(sizing.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")])
+    told = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")])
     assert told.exit_code == 1
     assert fault in told.output
 
 
 def test_nobody_lives_there() -> None:
-    assert CliRunner().invoke(sizing.size, ["--people", "0"]).exit_code == 2
+    assert CliRunner().invoke(command.size, ["--people", "0"]).exit_code == 2
 
 
 @pytest.mark.parametrize(("filings", "is_too_slow"), [("1", False), ("10", True)])
 def test_a_process_that_no_replica_can_help_is_named(filings: str, is_too_slow: bool) -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", "10000000", "--filings", filings]).output
+    told = CliRunner().invoke(command.size, ["--people", "10000000", "--filings", filings]).output
     assert ("relay-cases would be too slow" in told) == is_too_slow
 
 
 def test_the_limits_for_kubernetes_are_those_of_the_base() -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", "3000000"]).output
+    told = CliRunner().invoke(command.size, ["--people", "3000000"]).output
     ((gateway, others),) = re.findall(r"gateway (\d+Mi), other processes (\d+Mi)", told)
     limits = {
         each["metadata"]["name"]: kustomize.containers(each)[0]["resources"]["limits"]
@@ -146,7 +146,7 @@ def test_the_limits_for_kubernetes_are_those_of_the_base() -> None:
 
 @pytest.mark.parametrize(("people", "broker"), [("300000", "1g"), ("1000000", "4g")])
 def test_compose_gives_each_part_the_memory_that_is_counted(people: str, broker: str) -> None:
-    told = CliRunner().invoke(sizing.size, ["--people", people, "--filings", "0.1"]).output
+    told = CliRunner().invoke(command.size, ["--people", people, "--filings", "0.1"]).output
     limits = {name: each["mem_limit"] for name, each in read_shipped(Path("docker-compose.yml"))["services"].items()}
     assert f"ONEHALL_RABBITMQ_MEMORY={broker} in .env" in told
     assert limits["rabbitmq"] == "${ONEHALL_RABBITMQ_MEMORY:-1g}"

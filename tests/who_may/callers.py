@@ -16,8 +16,8 @@ from urllib.request import Request
 
 import httpx2
 
-from cli.demo import ITEM, PASSWORD, SECRET
-from cli.oidc import ACCESS_TOKEN, TOKEN_EXCHANGE, Client, exchange, sign_in
+from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, Client, exchange, sign_in
+from cli.demo.stories import ITEM, PASSWORD, SECRET
 from gateway.auth.channels import VISIT_PLACE
 from services.identity.demo import PARTICULARS
 from services.identity.mandates.domain import TOKEN_TYPE as MANDATE

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 
 import httpx2
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
 from tests.processes import wait_until
 from tests.unit.files import picture

@@ -7,7 +7,7 @@ import base64
 import uuid
 from typing import Any
 
-from cli.demo import ITEM
+from cli.demo.stories import ITEM
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.unit.files import picture
 from tests.who_may.callers import Caller

@@ -14,8 +14,8 @@ from typing import Any
 
 import httpx2
 
-from cli import demo_joint
-from cli.demo import DEPARTMENT, ITEM
+from cli.demo import joint_case_story
+from cli.demo.stories import DEPARTMENT, ITEM
 from services.identity.demo import PARTICULARS
 from tests.processes import wait_until
 from tests.unit.files import picture
@@ -83,9 +83,9 @@ class PersonalObjects:
         return {"number": str(self._read(f"cases/{self._close()[0]}/result/details")["number"])}
 
     def joint_case(self) -> Parameters:
-        form = self._example(demo_joint.ITEM)
-        filed = self._send("joint-cases", item=demo_joint.ITEM, form=form)
-        return {"number": str(filed["number"]), "part": demo_joint.CARD, "document": demo_joint.CARDS}
+        form = self._example(joint_case_story.ITEM)
+        filed = self._send("joint-cases", item=joint_case_story.ITEM, form=form)
+        return {"number": str(filed["number"]), "part": joint_case_story.CARD, "document": joint_case_story.CARDS}
 
     def draft(self) -> Parameters:
         return {"draft": self._begin(ITEM), "document": DOCUMENT, "group": "1"}

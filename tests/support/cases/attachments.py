@@ -15,7 +15,7 @@ from contracts.actors import Actor
 from gateway.files.upload_checks import Checker
 from gateway.files.virus_scanner import ScannerAway
 from gateway.rpc.calls import Call
-from onehall.local.virus_scanner import EICAR
+from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases.application import Application
 from services.cases.attachments import beginning, commands, earlier, queries

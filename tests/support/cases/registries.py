@@ -15,8 +15,8 @@ from sqlalchemy import select, text
 
 from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
-from onehall.local.evidence_registers import BIRTHS, HOSPITAL_SECRET
-from onehall.local.registry import CLIENT_ID, Register, make_server
+from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
+from onehall.local.fakes.population_registry import CLIENT_ID, Register, make_server
 from services.cases import commands as case_commands
 from services.cases.application import Application
 from services.cases.catalogue.files import shipped

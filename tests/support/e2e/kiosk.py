@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from chassis.db.database import Database
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from contracts.actors import Actor
 from services.identity import registering
 from services.identity.accounts.domain import Account

@@ -6,7 +6,7 @@ import httpx2
 from authlib.common.security import generate_token
 from authlib.oauth2.rfc7636 import create_s256_code_challenge
 
-from cli.oidc import Client
+from cli.demo.oidc_client import Client
 
 RP_TEST = Client(
     "rp-test",

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
-from cli.demo import ITEM, PASSWORD
+from cli.demo.stories import ITEM, PASSWORD
 from gateway.i18n import CATALOGUES, Catalogue
 from tests.accessibility import WIDE
 from tests.browsers import SHARED

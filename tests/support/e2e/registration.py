@@ -17,8 +17,8 @@ from tests.support.e2e.sent_messages import sent_texts as texts_to
 
 
 def new_number(year: int) -> str:
-    """Return a new ID number of somebody who was born in this `year`. The year decides what `onehall.local.registry`
-    answers about the person."""
+    """Return a new ID number of somebody who was born in this `year`. The year decides what
+    `onehall.local.fakes.population_registry` answers about the person."""
     return new_id_number(date(year, 1, 1))
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import httpx2
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 
 ONCE_IN_A_WHILE = ("identity.get_web_session", "identity.get_visit", "identity.answer_protocol jwks")
 """Calls that are not counted, because the gateway makes them only every half minute. They say who the visitor is, or

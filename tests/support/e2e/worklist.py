@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from cli.demo import PASSWORD
+from cli.demo.stories import PASSWORD
 from tests.command_line import run_command, standard_input
 from tests.support.e2e.pages import sign_in_unseen, visiting
 

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 from contracts.actors import SYSTEM
-from onehall.local import logins, wecom
-from onehall.local.logins import Answered, Asked
-from onehall.local.wecom import Colleague
+from onehall.local.fakes import external_logins, wecom
+from onehall.local.fakes.external_logins import Answered, Asked
+from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity import metrics
 from services.identity import store as identity_store
@@ -106,7 +106,7 @@ def office(driver: Driver) -> Iterator[Office]:
         def answer(self, asked: Asked) -> Answered:
             return found.answer_http(asked)
 
-    server = logins.make_server("127.0.0.1", 0, [Login()])
+    server = external_logins.make_server("127.0.0.1", 0, [Login()])
     threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
     settings = {
         "corp_id": demo.CORP_ID,

@@ -11,9 +11,9 @@ from urllib.parse import parse_qsl, urlsplit
 import httpx2
 from pydantic import SecretStr
 
-from onehall.local import wecom
-from onehall.local.logins import Answered, Asked
-from onehall.local.wecom import Colleague
+from onehall.local.fakes import wecom
+from onehall.local.fakes.external_logins import Answered, Asked
+from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import SignIn
 from services.identity.upstreams.kinds.wecom import Wecom, WecomOptions

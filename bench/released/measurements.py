@@ -1,0 +1,187 @@
+"""The measurements for each version, and the load that each of them needs. Only one load runs at a time."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import statistics
+import time
+import uuid
+from collections.abc import Callable, Iterator
+from functools import cache
+
+import httpx2
+
+from bench import citizen_pages
+from bench.released.ratios import Quantity
+from bench.released.users import CITIZENS, example_form, log_in, token_of
+from bench.released.versions import Version
+from bench.startup_and_idle import cpu_shares
+from bench.support import resource_usage
+from bench.support.filings import filing
+from bench.support.http_load import Connection, Request, send
+from bench.support.mailbox import Mails
+
+FILINGS, CONNECTIONS = 64, 16
+READS, LOGINS = 12, 2
+"""How often each thing is done in one turn."""
+_FILLED: set[str] = set()
+"""The names of the versions in which many cases have been filed. Their worklists are no longer compared, because a page
+has 20 cases in some versions, and 50 in others."""
+SETTLING = 60
+"""For this many seconds after its start, a new platform still does work that is done only once."""
+LONGEST_REST, AT_REST = 30, 0.25
+"""After a load, a version counts as idle again when its processes use less than the share `AT_REST` of one core. It
+also does after `LONGEST_REST` seconds."""
+
+Measured = Iterator[tuple[Quantity, float]]
+Measure = Callable[[Version], Measured]
+
+START = Quantity("start of a machine that is set up", "s")
+MEMORY = Quantity("memory of the idle platform", "MB")
+MAIL = Quantity("from a filing to its mail when idle", "ms")
+LOGIN = Quantity("login at a relying party, signed in", "ms")
+LOGIN_WITH_PASSWORD = Quantity("the same with the password", "ms")
+CPU = Quantity("a filing with its mail, CPU of all processes", "ms")
+
+KEYS: dict[Quantity, Callable[[], str]] = {
+    Quantity("filings a second, mails out, keys are UUIDs", "", more_is_better=True): lambda: str(uuid.uuid4()),
+    Quantity("the same, other keys", "", more_is_better=True): lambda: f"filing-{uuid.uuid4().hex}",
+}
+"""Maps each kind of filing to the function that makes its idempotency keys."""
+
+WORKLIST = Quantity("worklist of an officer", "ms")
+PAGES = {
+    Quantity("first page of a citizen", "ms"): ("citizen", "/"),
+    Quantity("my applications", "ms"): ("citizen", "/cases"),
+    Quantity("a case, for the citizen", "ms"): ("citizen", "/cases/{number}"),
+    WORKLIST: ("officer", "/work"),
+    Quantity("a case, for the officer", "ms"): ("officer", "/cases/{number}"),
+}
+"""Maps each page that is measured to the person who reads it, and to its path. Every version has these paths."""
+
+
+def measure_start(version: Version) -> Measured:
+    version.down()
+    yield START, version.up()
+
+
+def measure_memory(version: Version) -> Measured:
+    running = resource_usage.processes(version.state)
+    time.sleep(max(0, running[0].create_time() + SETTLING - time.time()))
+    yield MEMORY, resource_usage.memory(version.state)
+
+
+def measure_mail(version: Version) -> Measured:
+    """Measure how long a single email takes: file a case, and wait for the email about it."""
+    token = token_of(version.base, CITIZENS[0])
+    form = example_form(version.base, token)
+    # the sign-in causes work, too, such as a notice to the citizen
+    rest(version)
+    mails, begun = Mails(version.state), time.time()
+    asyncio.run(send(version.port, lambda _: filing(token, form), count=1, connections=1, expect=201))
+    yield MAIL, 1000 * (mails.wait_for(1) - begun)
+
+
+def measure_pages(version: Version) -> Measured:
+    number, cookies = _visit(version.base, version.port)
+    for quantity, (reader, path) in PAGES.items():
+        if quantity == WORKLIST and version.name in _FILLED:
+            continue
+        address = path.format(number=number)
+        yield quantity, asyncio.run(citizen_pages.read(version.port, address, cookies[reader], READS))
+
+
+def measure_logins(version: Version) -> Measured:
+    with httpx2.Client(timeout=60) as browser:
+
+        def log_in_anew() -> None:
+            browser.cookies.clear()
+            log_in(version.base, browser)
+
+        log_in_anew()
+        yield LOGIN, _median_milliseconds(lambda: log_in(version.base, browser), LOGINS)
+        yield LOGIN_WITH_PASSWORD, _median_milliseconds(log_in_anew, LOGINS)
+
+
+def measure_filings(version: Version) -> Measured:
+    tokens = [token_of(version.base, name) for name in CITIZENS]
+    form = example_form(version.base, tokens[0])
+    rest(version)
+    _FILLED.add(version.name)
+    before = _cpu_seconds(version)
+    for quantity, make_key in KEYS.items():
+        yield quantity, FILINGS / _file_many(version, tokens, form, FILINGS, make_key)
+    rest(version)
+    yield CPU, 1000 * (_cpu_seconds(version) - before) / (FILINGS * len(KEYS))
+
+
+@cache
+def _visit(base: str, port: int) -> tuple[str, dict[str, str]]:
+    """File a case, and sign its readers in. Return its number, and the cookies of each reader. This is done only once,
+    because it takes longer than reading the pages."""
+    token = token_of(base, "citizen")
+    number = asyncio.run(_file_one(port, filing(token, example_form(base, token))))
+    return number, {name: citizen_pages.sign_in(base, name) for name in ("citizen", "officer")}
+
+
+MEASURES: dict[str, tuple[int, Measure]] = {
+    "start": (900, measure_start),
+    "memory": (180, measure_memory),
+    "mail": (300, measure_mail),
+    "pages": (300, measure_pages),
+    "logins": (300, measure_logins),
+    "filings": (900, measure_filings),
+}
+"""Maps each part to its time limit in seconds, and to the function that measures it.
+
+`filings` comes last, because it causes the most load, and the parts before it need an idle platform.
+"""
+
+TURNS = {"mail": 10, "pages": 20, "logins": 10, "filings": 6}
+"""How often each version has its turn in one round, if it is more than once.
+
+A machine may become twice as slow from one second to the next. So each version does a little, and then it is the next
+one's turn.
+"""
+
+
+def rest(version: Version) -> None:
+    """Wait until the version has finished the work that the last load has caused. Otherwise it would disturb the
+    version that is measured next."""
+    deadline = time.monotonic() + LONGEST_REST
+    while cpu_shares([resource_usage.processes(version.state)], 1)[0] > AT_REST and time.monotonic() < deadline:
+        pass
+
+
+def _file_many(
+    version: Version, tokens: list[str], form: dict[str, object], amount: int, key: Callable[[], str]
+) -> float:
+    """File `amount` cases, and return how many seconds pass until the last email about them is sent."""
+    mails, begun = Mails(version.state), time.time()
+
+    def make(number: int) -> Request:
+        return filing(tokens[number % len(tokens)], form, key())
+
+    asyncio.run(send(version.port, make, count=amount, connections=CONNECTIONS, expect=201))
+    return mails.wait_for(amount) - begun
+
+
+async def _file_one(port: int, request: Request) -> str:
+    connection = await Connection.open(port)
+    answer = json.loads(await connection.ask(request, 201))
+    connection.close()
+    return str(answer["number"])
+
+
+def _median_milliseconds(act: Callable[[], None], times: int) -> float:
+    spent = []
+    for _ in range(times):
+        begun = time.perf_counter()
+        act()
+        spent.append(1000 * (time.perf_counter() - begun))
+    return statistics.median(spent)
+
+
+def _cpu_seconds(version: Version) -> float:
+    return sum(map(resource_usage.cpu_seconds, resource_usage.processes(version.state)))

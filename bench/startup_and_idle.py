@@ -1,0 +1,76 @@
+"""Measures how long the platform takes to start, and how much CPU time and memory it needs while nobody uses it."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass
+
+import psutil  # type: ignore[import-untyped]
+
+from bench.support.resource_usage import memory, processes
+from onehall.local.platform import Platform
+
+SETTLING = 120
+"""How many seconds to wait after the start of a new platform before measuring it.
+
+During this time the platform still does work that is done only once, and its relays look at the queues more often.
+"""
+
+SECONDS = 30
+
+
+@dataclass(frozen=True, slots=True)
+class Measured:
+    """The results. `first_start` and `start` are in seconds, and only the first start creates the databases.
+
+    `cpu` is the share of one core that all processes use, and `notify_cpu` the share that the service `notify` uses.
+    `memory` is in megabytes.
+    """
+
+    first_start: float
+    start: float
+    cpu: float
+    notify_cpu: float
+    memory: float
+
+
+def measure(platform: Platform) -> Measured:
+    """Measure two starts of the platform, and then what it needs while nobody uses it.
+
+    `platform` must be new: everything that it needs is installed, but it has never run.
+    """
+    first_start = _start(platform)
+    platform.down()
+    start = _start(platform)
+    time.sleep(SETTLING)
+    running = processes(platform.state)
+    cpu, notify_cpu = cpu_shares([running, [each for each in running if _is_of_notify(each)]], SECONDS)
+    return Measured(first_start, start, cpu, notify_cpu, memory(platform.state))
+
+
+def cpu_shares(groups: list[list[psutil.Process]], seconds: float) -> list[float]:
+    """Return for each group of processes the share of one core that they use together."""
+    begun, before = time.monotonic(), [_cpu_seconds(group) for group in groups]
+    time.sleep(seconds)
+    passed = time.monotonic() - begun
+    return [(_cpu_seconds(group) - used) / passed for group, used in zip(groups, before, strict=True)]
+
+
+def _is_of_notify(process: psutil.Process) -> bool:
+    return any(part.startswith("services.notify") for part in process.cmdline())
+
+
+def _start(platform: Platform) -> float:
+    begun = time.monotonic()
+    platform.up()
+    return time.monotonic() - begun
+
+
+def _cpu_seconds(processes: list[psutil.Process]) -> float:
+    """Return the CPU seconds of these processes. Those that have ended since the list was made are not counted."""
+    total = 0.0
+    for process in processes:
+        if process.is_running():
+            times = process.cpu_times()
+            total += times.user + times.system
+    return total

@@ -1,0 +1,1 @@
+"""What the benchmarks share: load generation, test data, resource usage and the table of results."""

@@ -1,0 +1,44 @@
+"""Notices when other programs use the processor while something is measured.
+
+They make everything slower, so the figures would say that the platform needs more than it does.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import psutil  # type: ignore[import-untyped]
+
+from bench.support.resource_usage import cpu_seconds, processes
+from onehall.local.state import State
+
+MOST = 0.25
+"""How many processor cores others may use. The system itself needs some of that to write files."""
+
+
+class NotAlone(Exception):
+    """Others have used the processor meanwhile. The argument is the number of cores."""
+
+    def __str__(self) -> str:
+        return f"other programs used {self.args[0]:.1f} cores meanwhile: measure on a machine that does nothing else"
+
+
+@contextmanager
+def none_else(state: State) -> Iterator[None]:
+    """Raise `NotAlone` after the block if other programs than this one and the platform have used the processor."""
+    begun, before = time.monotonic(), _seconds_of_others(state)
+    yield
+    cores = (_seconds_of_others(state) - before) / (time.monotonic() - begun)
+    if cores > MOST:
+        raise NotAlone(cores)
+
+
+def _seconds_of_others(state: State) -> float:
+    """Return for how many seconds the machine's cores have worked for others. This includes other virtual machines on
+    the same hardware."""
+    spent = psutil.cpu_times()
+    worked = spent.user + spent.nice + spent.system
+    worked += sum(getattr(spent, name, 0) for name in ("irq", "softirq", "steal"))
+    return float(worked) - sum(map(cpu_seconds, (psutil.Process(), *processes(state))))

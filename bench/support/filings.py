@@ -1,0 +1,96 @@
+"""Files cases through the gateway, and makes echo calls through it, with which other figures are compared.
+
+Filing a case includes the email and the message in the applicant's inbox.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import secrets
+import time
+import uuid
+
+import psycopg2
+
+from bench.support.http_load import Request, send
+from bench.support.subprocesses import logged
+from cli.demo.oidc_client import Client, sign_in
+from cli.demo.stories import ITEM, PASSWORD
+from contracts.id_numbers import with_check_digit
+from contracts.topology import port
+from onehall.local.platform import Platform
+from tests.processes import SLOW, wait_until
+
+CONNECTIONS = 16
+ECHOES = 3_000
+
+
+def prepare(platform: Platform, name: str = "citizen") -> tuple[str, dict[str, object]]:
+    """Sign a citizen in, and return their access token and a valid form."""
+    base = platform.environment["ONEHALL_BASE_URL"]
+    citizen = sign_in(base, Client("app", "http://127.0.0.1:9777/callback"), name, PASSWORD)
+    form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
+    return citizen.token["access_token"], form
+
+
+def filing(token: str, form: dict[str, object], key: str | None = None) -> Request:
+    """Return the request that files a case.
+
+    `key` is its idempotency key. Without a `key`, the request gets a new UUID. Each case is about another person,
+    because nobody applies for the same permit a thousand times.
+    """
+    person = with_check_digit(f"11{secrets.randbelow(10_000):04}19491231{secrets.randbelow(1_000):03}")
+    return Request(
+        "/api/v1/cases",
+        "POST",
+        (f"Authorization: Bearer {token}", f"Idempotency-Key: {key or uuid.uuid4()}"),
+        json.dumps({"item": ITEM, "form": form | {"id_number": person}}).encode(),
+    )
+
+
+def file_many(platform: Platform, token: str, form: dict[str, object], count: int, connections: int) -> float:
+    """File `count` cases. Return how many seconds it takes until the last email about them was sent."""
+    gateway = int(platform.environment["ONEHALL_PORT"])
+    with psycopg2.connect(platform.environment["ONEHALL_NOTIFY_DATABASE_URL"]) as connection:
+        connection.autocommit = True
+        told = _count(connection, "sent")
+        started = time.perf_counter()
+        asyncio.run(send(gateway, lambda _: filing(token, form), count=count, connections=connections, expect=201))
+        wait_until("every mail is out", lambda: _count(connection, "sent") >= told + count, 300)
+        return time.perf_counter() - started
+
+
+def _count(connection: psycopg2.extensions.connection, status: str) -> int:
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT count(*) FROM deliveries WHERE status = %s", (status,))
+        return int(cursor.fetchone()[0])
+
+
+def measure_echo(platform: Platform, token: str, connections: int = CONNECTIONS) -> float:
+    """Return how many echo calls the gateway answers in a second.
+
+    The gateway is the real one with one more route. This route calls a service that only returns its argument.
+    """
+    gateway = int(platform.environment["ONEHALL_PORT"])
+    echo_port, service_port = port(gateway, 50), port(gateway, 51)
+    request = Request("/bench/echo", headers=(f"Authorization: Bearer {token}",))
+    platform.stop("rating")
+    try:
+        with (
+            logged(platform, ["bench.processes.run_echo"], ONEHALL_HTTP_PORT=str(service_port)),
+            logged(platform, ["bench.processes.echo_gateway"], ONEHALL_BENCH_PORT=str(echo_port)),
+        ):
+            wait_until("the echo answers", lambda: _answers(echo_port, request), SLOW)
+            seconds = asyncio.run(send(echo_port, lambda _: request, count=ECHOES, connections=connections, expect=200))
+    finally:
+        platform.start("rating")
+    return ECHOES / seconds
+
+
+def _answers(echo_port: int, request: Request) -> bool:
+    try:
+        asyncio.run(send(echo_port, lambda _: request, count=1, connections=1, expect=200))
+    except Exception:
+        return False
+    return True

@@ -1,0 +1,50 @@
+"""Waits for emails about new cases.
+
+It watches the folder where a local platform puts them, so waiting causes no work for the platform.
+"""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from cli.demo.mailbox import read
+from onehall.local.state import State
+from tests.processes import wait_until
+
+LONGEST_WAIT = 300
+"""The longest time to wait for the emails, in seconds."""
+
+CASE_NUMBER = re.compile(r"\d{18}")
+
+
+class Mails:
+    """The emails about cases that arrive after this object was created.
+
+    Emails about sign-ins arrive in the same folder, and are not counted.
+    """
+
+    def __init__(self, state: State) -> None:
+        self._folder = state.mail / "new"
+        self._seen = set(self._folder.iterdir()) if self._folder.exists() else set[Path]()
+        self._written: list[float] = []
+
+    def wait_for(self, count: int) -> float:
+        """Wait for `count` emails. Return when the last one was written, in seconds since 1970."""
+        wait_until(f"{count} mails are out", lambda: self._are_there(count), LONGEST_WAIT)
+        return max(self._written)
+
+    def _are_there(self, count: int) -> bool:
+        new = set(self._folder.iterdir()) - self._seen
+        # reading them takes time from the platform, so they are read only when they can be enough
+        if len(new) < count - len(self._written):
+            return False
+        self._seen |= new
+        self._written += [path.stat().st_mtime for path in new if _is_about_case(path)]
+        return len(self._written) >= count
+
+
+def _is_about_case(path: Path) -> bool:
+    """Return whether the email contains the number of a case: in its text, or in the subject as with older versions."""
+    mail = read(path)
+    return bool(CASE_NUMBER.search(f"{mail.subject} {mail.text}"))

@@ -1,0 +1,1 @@
+"""The subcommands of `onehall` that manage a platform."""

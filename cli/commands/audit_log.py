@@ -1,0 +1,102 @@
+"""The command `onehall audit`. It lists entries of the access log, and checks that nobody has changed or removed
+any."""
+
+from __future__ import annotations
+
+import json
+import sys
+from datetime import UTC, datetime, timedelta
+
+import click
+
+from cli.common import existence_checks
+from cli.common.identity_context import identity_call, seal
+from cli.common.platform import identity_database
+from contracts import access
+from services.identity.access_log import listing, sealing
+from services.identity.access_log.domain import Cut, Link
+
+BROKEN = 1
+
+
+@click.group()
+def audit() -> None:
+    """The access log: who looked at citizens' data."""
+
+
+class _Known(click.ParamType[Link]):
+    name = "POSITION:HASH"
+
+    def convert(self, value: object, param: click.Parameter | None, ctx: click.Context | None) -> Link:
+        try:
+            return Link.parse(str(value))
+        except ValueError:
+            self.fail("this is not an end that `onehall audit verify` has printed", param, ctx)
+
+
+@audit.command()
+@click.option("--known", type=_Known(), help="The end that an earlier run printed. The log must still contain it.")
+def verify(known: Link | None) -> None:
+    """Check that nobody has changed the access log.
+
+    This prints the end of the log, or the first place where an entry was changed or removed (exit code 1). Keep the end
+    outside the database, and give it to the next run with --known. Only this shows if somebody has replaced the whole
+    log by an older copy.
+    """
+    report = sealing.verify(identity_database(), seal(sealing.PURPOSE), known)
+    if report.fault is not None:
+        click.echo(f"onehall: the access log is broken: {report.fault}", err=True)
+        sys.exit(BROKEN)
+    kept = report.end.position - (report.cut.last.position if report.cut else 0)
+    click.echo(f"{kept} entries are whole, {report.unsealed} are not sealed yet")
+    if report.cut is not None:
+        _say_cut(report.cut, known)
+    click.echo(f"end {report.end}")
+
+
+def _say_cut(cut: Cut, known: Link | None) -> None:
+    went = f"{cut.last.position} entries from before {cut.before:%Y-%m-%d}"
+    click.echo(f"{went} are no longer kept (cut {cut.number}, {cut.cut_at:%Y-%m-%d})")
+    if known is not None and known.position < cut.last.position:
+        click.echo(f"the known end {known.position} was one of them, so it can no longer be checked")
+
+
+_DATE = click.DateTime(["%Y-%m-%d"])
+
+
+@audit.command("list")
+@click.option("--account", help="Only looks at the data of this person: a user name or a subject.")
+@click.option("--viewer", help="Only looks by this viewer: a user name, a subject, a client's id, or os:LOGIN.")
+@click.option("--department", help="Only looks by people of this department.")
+@click.option("--what", type=click.Choice(access.WHATS), help="Only looks at this kind of data.")
+@click.option("--staff", is_flag=True, help="Only changes of staff accounts (the same as --what staff).")
+@click.option("--since", type=_DATE, help="The first day (UTC).")
+@click.option("--until", type=_DATE, help="The last day (UTC).")
+def list_(
+    account: str | None,
+    viewer: str | None,
+    department: str | None,
+    what: str | None,
+    staff: bool,
+    since: datetime | None,
+    until: datetime | None,
+) -> None:
+    """List entries of the access log, oldest first. Each is one line of JSON.
+
+    The log also records that you have read it.
+    """
+    wanted = listing.Wanted(
+        account=account,
+        viewer=viewer,
+        department=department,
+        what=access.STAFF if staff else what,
+        since=since.replace(tzinfo=UTC) if since else None,
+        before=until.replace(tzinfo=UTC) + timedelta(days=1) if until else None,
+    )
+    is_any = False
+    for entry in listing.list_entries(identity_call(), wanted):
+        is_any = True
+        click.echo(json.dumps(entry, ensure_ascii=False))
+    if department and not is_any:
+        with identity_database().transaction() as session:
+            existence_checks.require_department(session, department)

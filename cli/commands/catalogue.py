@@ -1,0 +1,129 @@
+"""The command `onehall catalogue`. It imports, publishes and checks service items."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from pathlib import Path
+
+import click
+
+from cli.common.platform import cases_database
+from cli.common.progress import Progress
+from services.cases.catalogue import check as checking
+from services.cases.catalogue import files, importing, live, publishing, sheets
+from services.cases.catalogue.faults import BrokenCatalogue
+from services.cases.catalogue.importing import BrokenList
+from services.cases.catalogue.model import LANGUAGES, Catalogue
+
+MOST_SHOWN = 50
+_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+
+
+@click.group()
+def catalogue() -> None:
+    """Import, publish and check service items."""
+
+
+@catalogue.command("import")
+@click.argument("file", type=_FILE)
+def import_list(file: Path) -> None:
+    """Import an official list of service items.
+
+    The file is an Excel or WPS workbook, or text with separators. Columns: item_code, name, department, region,
+    main_item, kind, or their official Chinese names. A row that has changed since the last import becomes a new version
+    of its item. An unchanged row changes nothing, and neither does a row for an item that has its own form here. If a
+    row is broken, nothing is saved, and all broken rows are listed.
+
+    A list may have 100,000 rows and 50 MB. Totals and signatures below it are skipped.
+    """
+    if file.stat().st_size > sheets.MAX_BYTES:
+        raise click.ClickException(f"{file} is larger than {sheets.MAX_BYTES:,} bytes")
+    database = cases_database()
+    items = live.published(database).all()
+    own = {str(each) for item in items if item.is_online for each in (item.code, item.description.get("official_code"))}
+    imported = {item.code: (item.department, item.region) for item in items if not item.is_online}
+    try:
+        with Progress(f"reading {file.name}") as progress:
+            read = importing.read_list(file.read_bytes(), own, imported)
+            progress.text = f"checking {len(read.items):,} items"
+            checked = publishing.check_before(database, publishing.news_of_import, read.items)
+            progress.text = f"saving {len(read.items):,} items"
+            with database.transaction() as session:
+                done = publishing.publish_import(session, read.items, datetime.now(UTC), checked)
+    except BrokenList as broken:
+        _refuse(f"{file.name}:{line}: {reason}" for line, reason in broken.faults)
+    except BrokenCatalogue as broken:
+        _refuse(f"{file.name}:{line}: {reason}" for line, reason in read.rows_of(broken.faults))
+    else:
+        for line, reason in read.skipped:
+            click.echo(f"{file.name}:{line}: skipped: {reason}")
+        summary = (
+            f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged, {read.known:,} with a form here"
+        )
+        click.echo(summary)
+        progress.end_log(summary)
+
+
+@catalogue.command()
+@click.argument("paths", nargs=-1, required=True, type=_FILE)
+def publish(paths: tuple[Path, ...]) -> None:
+    """Publish service items from YAML files.
+
+    They are checked together with all items that are already published. Every process uses them within a second.
+    """
+    database = cases_database()
+    live.published(database)
+    try:
+        descriptions = files.read_files(paths)
+        checked = publishing.check_before(database, publishing.news_of_files, descriptions)
+        with database.transaction() as session:
+            done = publishing.publish_files(session, descriptions, datetime.now(UTC), checked)
+    except BrokenCatalogue as broken:
+        _refuse(map(str, broken.faults))
+    else:
+        click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
+
+
+@catalogue.command()
+@click.argument("paths", nargs=-1, type=_FILE)
+@click.option("--shipped", is_flag=True, help="Check the items that come with this release, without a database.")
+@click.option("--language", type=click.Choice(LANGUAGES), default="en", show_default=True, help="Of the faults.")
+def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
+    """Check service items for faults, without saving anything.
+
+    This checks all published items, together with the items in YAML files if you name some. Publishing makes the same
+    checks: texts that are not translated, steps that nobody reaches or that never end, circular proofs (to get a
+    document, you need the document itself) and strange proofs (nobody issues the document, or the platform already has
+    it). The exit code is 2 if there is a fault.
+    """
+    try:
+        descriptions = files.read_files(paths)
+        codes = {each["code"] for each in descriptions}
+        others = [item.description for item in _published(shipped).all() if item.code not in codes]
+        all_items = [*descriptions, *others]
+        faults = checking.faults_of(all_items)
+    except BrokenCatalogue as broken:
+        faults = broken.faults
+    if faults:
+        _say(fault.said_in(language) for fault in faults)
+        raise click.ClickException(f"{len(faults):,} faults")
+    click.echo(f"{len(all_items):,} items, no faults")
+
+
+def _published(shipped: bool) -> Catalogue:
+    return files.shipped() if shipped else live.published(cases_database())
+
+
+def _refuse(faults: Iterable[str]) -> None:
+    lines = list(faults)
+    _say(lines)
+    raise click.ClickException(f"nothing was published: {len(lines):,} faults")
+
+
+def _say(faults: Iterable[str]) -> None:
+    lines = list(faults)
+    for line in lines[:MOST_SHOWN]:
+        click.echo(line, err=True)
+    if len(lines) > MOST_SHOWN:
+        click.echo(f"... and {len(lines) - MOST_SHOWN:,} more", err=True)

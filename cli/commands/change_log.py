@@ -1,0 +1,111 @@
+"""The command `onehall changes`. It lists recent changes to the platform, because one of them may be the cause of a
+problem."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from functools import partial
+
+import click
+from sqlalchemy import text
+
+from chassis.config import settings
+from chassis.db import change_log as noted
+from chassis.db.database import Database
+from cli.common import parallel
+from cli.common.output import Line, State, answer, with_json
+from cli.common.platform import cases_database, identity_database
+from contracts import topology
+
+_SPANS = {"m": "minutes", "h": "hours", "d": "days"}
+
+# changes of staff accounts come from the access log, which has each person's present and former roles
+_STAFF = text(
+    """
+    SELECT entry.at, coalesce(account.username, entry.account) AS name, coalesce(entry.detail, 'changed') AS detail,
+        coalesce(viewer.username, entry.viewer) AS viewer
+    FROM access_log AS entry
+    LEFT JOIN accounts AS account ON account.subject = entry.account
+    LEFT JOIN accounts AS viewer ON viewer.subject = entry.viewer
+    WHERE entry.what = 'staff' AND entry.at >= :since ORDER BY entry.at, entry.id
+    """
+)
+_KEYS = text("SELECT created_at AS at, kid, alg, current_from FROM signing_keys WHERE created_at >= :since")
+_ITEMS = text("SELECT published_at AS at, code, version FROM item_versions WHERE published_at >= :since")
+
+
+class Since(click.ParamType[datetime]):
+    """The type of the option `--since`. Its value is a time in UTC, or how long ago that was, such as `30m`, `12h` or
+    `2d`."""
+
+    name = "TIME"
+
+    def convert(self, value: object, param: click.Parameter | None, ctx: click.Context | None) -> datetime:
+        if isinstance(value, datetime):
+            return value
+        if ago := re.fullmatch(r"([0-9]{1,4})([mhd])", str(value)):
+            return datetime.now(UTC) - timedelta(**{_SPANS[ago[2]]: int(ago[1])})
+        try:
+            return datetime.fromisoformat(str(value)).replace(tzinfo=UTC)
+        except ValueError:
+            self.fail(f"{value} is not a time: write 30m, 12h, 2d or 2026-11-24T08:00", param, ctx)
+
+
+@click.command()
+@click.option("--since", type=Since(), default="1d", show_default=True, help="30m, 12h, 2d, or a time (UTC).")
+@with_json
+def changes(since: datetime, as_json: bool) -> None:
+    """List recent changes, newest first.
+
+    These are changes of staff, clients, agreements, keys, service items, releases (commits) and settings.
+
+    For settings you see only the names of those that have changed since the last start, never the values. Exit code: 0,
+    or 2 if not everything could be checked.
+    """
+    settings.load_local_environment()
+    looks: dict[str, Callable[[], list[Line]]] = {
+        "staff": partial(_staff, since),
+        "signing keys": partial(_keys, since),
+        "service items": partial(_items, since),
+        **{f"changes at {service}": partial(_noted, service, since) for service in topology.SERVICES},
+    }
+    lines, unseen = [], []
+    for what, found in parallel.look(looks).items():
+        if isinstance(found, list):
+            lines += found
+        else:
+            unseen.append(Line(State.UNSEEN, what, "could not be checked", next="onehall doctor"))
+    lines.sort(key=lambda line: line.at or since, reverse=True)
+    nothing = [] if lines or unseen else [Line(State.WELL, "nothing", f"was changed since {since:%Y-%m-%d %H:%M} UTC")]
+    answer([*unseen, *lines, *nothing], as_json=as_json)
+
+
+def _staff(since: datetime) -> list[Line]:
+    with identity_database().transaction() as session:
+        rows = session.execute(_STAFF, {"since": since}).all()
+    return [_line("staff", row.name, row.detail, row.viewer, row.at) for row in rows]
+
+
+def _keys(since: datetime) -> list[Line]:
+    with identity_database().transaction() as session:
+        rows = session.execute(_KEYS, {"since": since}).all()
+    return [_line("key", row.kid, f"created for {row.alg}", None, row.at) for row in rows]
+
+
+def _items(since: datetime) -> list[Line]:
+    with cases_database().transaction() as session:
+        rows = session.execute(_ITEMS, {"since": since}).all()
+    return [_line("item", row.code, f"version {row.version} published", None, row.at) for row in rows]
+
+
+def _noted(service: str, since: datetime) -> list[Line]:
+    with Database(settings.database_url(service), pool_size=1).transaction() as session:
+        rows = noted.list_since(session, since)
+    return [_line(row.kind, row.name, row.what, row.changed_by, row.at) for row in rows]
+
+
+def _line(kind: str, name: str, what: str, by: str | None, at: datetime) -> Line:
+    more = {"kind": kind, "name": name, "by": by}
+    return Line(State.NOTE, f"{kind} {name}", f"{what}{f' by {by}' if by else ''}", more=more, at=at)

@@ -1,0 +1,200 @@
+"""The command `onehall events`. It shows events that wait or could not be handled, and sends events again."""
+
+from __future__ import annotations
+
+import functools
+import json
+from collections.abc import Callable, Iterator
+from datetime import UTC, datetime
+from typing import Any
+
+import click
+from sqlalchemy import text
+
+from chassis.config import settings
+from chassis.db.database import Database
+from chassis.messaging import dead_letter_discard, dead_letters, subscriptions
+from chassis.messaging.dead_letters import DeadLetter, DeadLetters, Filter
+from chassis.messaging.inbox import PredecessorMissing
+from cli.commands import queues, replays
+from cli.common import existence_checks
+from cli.common.platform import broker_uri
+from contracts import topology, typed
+from contracts.errors import NotFound
+from contracts.events import EVENTS
+
+_TYPES = frozenset(event.type for event in EVENTS)
+_TIME = click.DateTime(["%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S"])
+
+
+@click.group()
+def events() -> None:
+    """Events that wait or failed, and sending events again."""
+
+
+def filters(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options that select dead letters, which are events that a subscriber could not handle. The command gets
+    them as `subscriber` and `wanted`. Times are in UTC."""
+
+    @click.option("--subscriber", help="A service (notify) or a queue (dept.civil-affairs.cases).")
+    @click.option("--id", "event_id", help="The id of one event.")
+    @click.option("--type", "type_", help="A type of event, such as case.submitted.")
+    @click.option("--case", "subject", help="The case number (or the account).")
+    @click.option("--since", type=_TIME, help="Events of this time or later.")
+    @click.option("--until", type=_TIME, help="Events before this time.")
+    @functools.wraps(command)
+    def filtered(
+        subscriber: str | None,
+        event_id: str | None,
+        type_: str | None,
+        subject: str | None,
+        since: datetime | None,
+        until: datetime | None,
+        **more: Any,
+    ) -> None:
+        if subscriber is not None and not _queues(subscriber):
+            raise click.BadParameter(f"there is no subscriber {subscriber}", param_hint="--subscriber")
+        if type_ is not None and type_ not in _TYPES:
+            raise click.BadParameter(f"there is no event type {type_}", param_hint="--type")
+        wanted = Filter(event_id, type_, subject and typed.case_number(subject, "/case"), _utc(since), _utc(until))
+        command(subscriber=subscriber, wanted=wanted, **more)
+
+    return filtered
+
+
+@events.command("list-dead")
+@filters
+def list_dead(subscriber: str | None, wanted: Filter) -> None:
+    """List dead letters: events that could not be handled.
+
+    Each line has: queue, time, type, subject, sequence, id.
+    """
+    for letter, _ in _taken(subscriber, wanted):
+        click.echo(_line(letter))
+
+
+@events.command()
+@filters
+def show(subscriber: str | None, wanted: Filter) -> None:
+    """Print complete dead letters as JSON. What is not a readable event is printed as it is."""
+    for letter, _ in _taken(subscriber, wanted):
+        click.echo(letter.body.decode(errors="backslashreplace"))
+
+
+@events.command()
+@filters
+@click.option("--all", "everything", is_flag=True, help="All dead letters. Needed if no other option selects them.")
+def redrive(subscriber: str | None, wanted: Filter, everything: bool) -> None:
+    """Send dead letters to their subscriber again.
+
+    They are sent in the order of each case. No event takes effect twice.
+    """
+    _require_choice(subscriber, wanted, everything)
+    _each(subscriber, wanted, "redriven", lambda letter, letters: letters.redrive(letter))
+
+
+@events.command()
+@filters
+@click.option("--all", "everything", is_flag=True, help="All dead letters. Needed if no other option selects them.")
+def discard(subscriber: str | None, wanted: Filter, everything: bool) -> None:
+    """Delete dead letters for good. Cases that waited behind them continue."""
+    _require_choice(subscriber, wanted, everything)
+    _each(
+        subscriber,
+        wanted,
+        "discarded",
+        lambda letter, letters: dead_letter_discard.discard(letters, letter, _database_of(letter)),
+    )
+
+
+events.add_command(queues.queues)
+events.add_command(replays.replay)
+events.add_command(replays.list_replays)
+
+
+@events.command("list-parked")
+def list_parked() -> None:
+    """List events that wait for an earlier event of their case.
+
+    Each line has: subscriber, source, subject, sequence, waiting since.
+    """
+    settings.load_local_environment()
+    for service in topology.SUBSCRIPTIONS:
+        with Database(settings.database_url(service), pool_size=1).transaction() as session:
+            rows = session.execute(
+                text("SELECT source, subject, sequence, parked_at FROM inbox_parked ORDER BY source, subject, sequence")
+            )
+            for source, subject, sequence, parked_at in rows:
+                click.echo(f"{service}\t{source}\t{subject}\t{sequence}\t{parked_at:%Y-%m-%dT%H:%M:%SZ}")
+
+
+def _each(subscriber: str | None, wanted: Filter, done: str, act: Callable[[DeadLetter, DeadLetters], None]) -> None:
+    count = 0
+    for letter, letters in _taken(subscriber, wanted):
+        try:
+            act(letter, letters)
+        except PredecessorMissing as error:
+            subject, sequence = error.args
+            raise click.ClickException(
+                f"{subject} was handled only up to event {sequence}: deal with event {sequence + 1} before this one"
+            ) from error
+        count += 1
+    click.echo(f"{count} {done}")
+
+
+def _taken(subscriber: str | None, wanted: Filter) -> Iterator[tuple[DeadLetter, DeadLetters]]:
+    """Take the dead letters that match out of their queues, and yield each with its queue's `DeadLetters`.
+
+    If none match, raise `NotFound` for an event id, or for a case or account that does not exist.
+    """
+    is_any = False
+    for queue in _queues(subscriber):
+        with dead_letters.open_channel(broker_uri()) as channel:
+            letters = DeadLetters(channel, queue)
+            for letter in letters.take(wanted):
+                is_any = True
+                yield letter, letters
+    if is_any:
+        return
+    if wanted.event_id is not None:
+        raise NotFound("dead letter", wanted.event_id)
+    if wanted.subject is not None:
+        existence_checks.require_subject(wanted.subject)
+
+
+def _queues(subscriber: str | None) -> list[topology.Queue]:
+    settings.load_local_environment()
+    with Database(settings.database_url(topology.SUBSCRIBABLE), pool_size=1).transaction() as session:
+        return dead_letters.queues(subscriber, subscriptions.queues(session))
+
+
+def _database_of(letter: DeadLetter) -> Database | None:
+    """Return the database of the service that could not handle the event. Return None for a department's program, which
+    keeps its own record of handled events."""
+    service = letter.queue.name.split(".")[0]
+    return _database(service) if service in topology.SUBSCRIPTIONS else None
+
+
+@functools.cache
+def _database(service: str) -> Database:
+    """Open the database of a service. It is opened only once, even for many dead letters."""
+    return Database(settings.database_url(service), pool_size=1)
+
+
+def _require_choice(subscriber: str | None, wanted: Filter, everything: bool) -> None:
+    if subscriber is None and wanted == Filter() and not everything:
+        raise click.UsageError("say which events: --subscriber, --type, --case, --id, --since, --until, or --all")
+
+
+def _line(letter: DeadLetter) -> str:
+    envelope = letter.envelope
+    if envelope is None:
+        return f"{letter.queue.name}\tunreadable\t{len(letter.body)} bytes"
+    told = json.loads(letter.body)
+    return "\t".join(
+        (letter.queue.name, told["time"], envelope.type, envelope.subject, str(envelope.sequence), envelope.id)
+    )
+
+
+def _utc(time: datetime | None) -> datetime | None:
+    return time and time.replace(tzinfo=UTC)

@@ -1,0 +1,105 @@
+"""The command `onehall source`. It manages agreements with organisations outside government that give evidence: which
+documents the platform may ask them for, and until when."""
+
+from __future__ import annotations
+
+import json
+from datetime import UTC, datetime
+
+import click
+
+from cli.commands.agreements import end_of
+from cli.common.identity_context import note_change
+from cli.common.platform import cases_database
+from services.cases.catalogue.live import LiveCatalogue
+from services.cases.sources import agreeing, store
+from services.cases.sources.agreements import Agreement, Terms
+
+
+def _start(context: click.Context, option: click.Parameter, text: str | None) -> datetime:
+    if text is None:
+        return datetime.now(UTC)
+    time: datetime = click.DateTime(("%Y-%m-%d", "%Y-%m-%dT%H:%M"))(text, option, context)
+    return time.replace(tzinfo=UTC)
+
+
+@click.group()
+def source() -> None:
+    """Agreements with outside organisations that give evidence.
+
+    Each agreement names the documents that the platform may ask for, and its last day.
+    """
+
+
+@source.command()
+@click.argument("name")
+@click.option("--reference", required=True, help="The name or number of the signed agreement.")
+@click.option(
+    "--document", "documents", multiple=True, required=True, help="KIND, or KIND:FIELD,FIELD for these fields only."
+)
+@click.option("--item", "items", multiple=True, required=True, help="The code of a service item; '*' means any.")
+@click.option("--from", "starts_at", callback=_start, help="The first day, or a time (UTC). Without it, now.")
+@click.option("--until", "ends_at", callback=end_of, required=True, help="The last day, or a time (UTC).")
+def agree(
+    name: str,
+    reference: str,
+    documents: tuple[str, ...],
+    items: tuple[str, ...],
+    starts_at: datetime,
+    ends_at: datetime,
+) -> None:
+    """Add an agreement with the organisation NAME.
+
+    The platform may then ask it for these documents. NAME is the organisation that its clients are registered for. The
+    agreement is printed as JSON.
+    """
+    terms = Terms(dict(map(_document, documents)), items, starts_at, ends_at)
+    database = cases_database()
+    known = agreeing.known_in(LiveCatalogue().current(database))
+    with database.transaction() as session:
+        try:
+            made = agreeing.add_agreement(session, known, name, reference, terms, datetime.now(UTC))
+        except agreeing.ReferenceTaken as error:
+            raise click.ClickException(f"{name} already has an agreement {reference}: choose another name") from error
+        note_change(session, "source", f"{name}/{reference}", f"agreed until {ends_at:%Y-%m-%d}")
+    _print(made)
+
+
+@source.command("list")
+def list_agreements() -> None:
+    """List all agreements, also ended ones. Each is one line of JSON."""
+    with cases_database().transaction() as session:
+        for each in store.list_agreements(session):
+            click.echo(json.dumps(agreeing.view(each), ensure_ascii=False))
+
+
+@source.command()
+@click.argument("name")
+@click.option("--reference", required=True)
+@click.option("--until", "ends_at", callback=end_of, required=True, help="The new last day, or a time (UTC).")
+def extend(name: str, reference: str, ends_at: datetime) -> None:
+    """Change the last day of an agreement."""
+    with cases_database().transaction() as session:
+        extended = agreeing.extend_agreement(session, name, reference, ends_at, datetime.now(UTC))
+        note_change(session, "source", f"{name}/{reference}", f"extended until {ends_at:%Y-%m-%d}")
+    _print(extended)
+
+
+@source.command()
+@click.argument("name")
+@click.option("--reference", required=True)
+def end(name: str, reference: str) -> None:
+    """End an agreement now. Later answers of NAME under it are refused."""
+    with cases_database().transaction() as session:
+        agreeing.end_agreement(session, name, reference, datetime.now(UTC))
+        note_change(session, "source", f"{name}/{reference}", "ended")
+    click.echo("ended")
+
+
+def _document(text: str) -> tuple[str, tuple[str, ...] | None]:
+    kind, separator, fields = text.partition(":")
+    return kind, tuple(field.strip() for field in fields.split(",")) if separator else None
+
+
+def _print(agreement: Agreement) -> None:
+    click.echo(json.dumps(agreeing.view(agreement), ensure_ascii=False, indent=2))

@@ -1,0 +1,171 @@
+"""The command `onehall key`. It manages the keys that sign tokens, and encrypts secret data again with new keys."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Callable, Iterable
+from datetime import UTC, datetime
+from functools import partial
+from typing import Any
+
+import click
+
+from chassis.crypto.encryption import Seal
+from chassis.db import key_rotation
+from chassis.db.database import Database
+from chassis.db.key_rotation import SealedColumn
+from cli.common.identity_context import key_name, keys_of, note_change, seal, seal_under, sealing, vault
+from cli.common.platform import cases_database, identity_database
+from services.cases import sealed_columns as of_cases
+from services.cases.catalogue.live import load
+from services.cases.repeats.commands import count_older
+from services.cases.results.review import hash_again
+from services.cases.seals import Seals, seals_of
+from services.identity.oauth import keys
+from services.identity.oauth.keys import StoredKey
+from services.identity.persons import commands as persons
+from services.identity.sealed_columns import SEALED_COLUMNS
+from services.notify.channels.push_request import new_key, public_key_of
+
+
+@click.group()
+def key() -> None:
+    """The keys that sign tokens."""
+
+
+@key.command("list")
+def list_() -> None:
+    """Print all published keys as JSON. It says from when until when each one signs."""
+    now = datetime.now(UTC)
+    with identity_database().transaction() as session:
+        stored = keys.list_keys(session)
+    shown = [_shown(each, stored, now) for each in stored if not keys.is_over(each, stored, now)]
+    click.echo(json.dumps(shown, indent=2))
+
+
+def _shown(stored_key: StoredKey, stored: list[StoredKey], now: datetime) -> dict[str, Any]:
+    retired_at = keys.retired_at(stored_key, stored)
+    state = "next" if stored_key.current_from > now else "current" if retired_at is None or retired_at > now else "old"
+    return {
+        "kid": stored_key.kid,
+        "alg": stored_key.alg,
+        "state": state,
+        "signs_from": stored_key.current_from.isoformat(),
+        "signs_until": retired_at.isoformat() if retired_at else None,
+        "published_until": (retired_at + keys.KEPT_AFTER).isoformat() if retired_at else None,
+    }
+
+
+@key.command()
+def rotate() -> None:
+    """Publish a new key for each algorithm. It begins to sign after 15 minutes, when all programs know it.
+
+    The old key stays published as long as anything that it signed is valid. No token is refused, and nobody has to sign
+    in again. If you run this again before the new key signs, nothing changes.
+    """
+    now = datetime.now(UTC)
+    with sealing(), identity_database().transaction() as session:
+        keys.rotate(session, seal("signing-keys"), now)
+        waiting = [each for each in keys.list_keys(session) if each.current_from > now]
+    for each in waiting:
+        click.echo(f"{each.alg} {each.kid} signs from {each.current_from.isoformat(timespec='seconds')}")
+
+
+@key.command()
+@click.argument("kid", metavar="KID")
+def revoke(kid: str) -> None:
+    """Revoke the key KID, because somebody else may have it.
+
+    Everything that it signed becomes invalid. If it is the key that signs now, a new key replaces it at once. Gateways
+    stop accepting the old key within five minutes.
+    """
+    with identity_database().transaction() as session:
+        if not keys.revoke(session, kid):
+            raise click.ClickException(f"there is no such key: {kid}")
+        note_change(session, "key", kid, "revoked")
+    click.echo(f"{kid} is revoked")
+
+
+@key.command()
+def push() -> None:
+    """Create the keys that sign notices to browsers.
+
+    They are printed as settings, and stored nowhere. If you change these keys, people have to turn on notices in their
+    browsers again.
+    """
+    private = new_key()
+    click.echo(f"ONEHALL_PUSH_PRIVATE_KEY={private}\nONEHALL_PUSH_PUBLIC_KEY={public_key_of(private)}")
+
+
+@key.command()
+def reseal() -> None:
+    """Encrypt all secret data again with the current keys.
+
+    ONEHALL_COOKIE_KEY is for signing keys, sessions, ID numbers, phone numbers, email addresses, and the secrets of
+    authenticator apps. If the database of `cases` is set in the environment, this also uses ONEHALL_CASES_KEY for
+    drafts, names of files, evidence and results, and ONEHALL_WEBHOOK_KEY for the secrets that sign webhooks.
+
+    You can remove ONEHALL_OTHER_..._KEY when this command has ended without an error. Before that, some data may still
+    need it. The platform keeps running. You can stop the command and run it again: it does not lose what is done.
+    """
+    # check the keys of `cases` before anything is changed. Otherwise half of the work would be done, and somebody could
+    # think that it is complete
+    keys_of_cases = _keys_of_cases()
+    database = identity_database()
+    with sealing():
+        lost = _reseal_columns(database, "cookie", SEALED_COLUMNS, seal)
+        count, unopened = persons.reseal(database, vault())
+    click.echo(f"{count} ID numbers, phone numbers and email addresses were encrypted again")
+    lost += [f"{unopened} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)"] if unopened else []
+    for name, known in keys_of_cases.items():
+        lost += _reseal_columns(cases_database(), name, OF_CASES[name], partial(seal_under, known))
+    if "cases" in keys_of_cases:
+        _count_answers_again(seals_of(*keys_of_cases["cases"]))
+    if lost:
+        raise click.ClickException(
+            f"these could not be decrypted and were not changed: {', '.join(lost)}. "
+            "Set the key that encrypted them as ONEHALL_OTHER_..._KEY, and run this again"
+        )
+
+
+def _count_answers_again(seals: Seals) -> None:
+    """Recompute the hashes of answers with the current key. With these hashes, staff find other cases that have the
+    same answers, and results by their numbers."""
+    database = cases_database()
+    with database.transaction() as session:
+        catalogue = load(session)
+    count = count_older(database, catalogue, seals.answers, [seals.answers.id])
+    click.echo(f"the answers of {count} cases can be found with the current key")
+    count = hash_again(database, catalogue, seals)
+    click.echo(f"the numbers of {count} results can be found with the current key")
+
+
+OF_CASES = {"webhook": of_cases.OF_WEBHOOK_KEY, "cases": of_cases.OF_CASES_KEY}
+"""The encrypted columns in the database of `cases`, by the name of the key that encrypts them."""
+
+
+def _keys_of_cases() -> dict[str, tuple[str, str | None]]:
+    """Return the keys that encrypt data of `cases`, by their names. If neither these keys nor that database are set in
+    the environment, the result is empty. Raise `ClickException` if only some of this is set and a key is missing."""
+    known = {name: keys_of(name) for name in OF_CASES}
+    if not any(known.values()) and not os.environ.get("ONEHALL_CASES_DATABASE_URL"):
+        click.echo("the data of cases is left out: ONEHALL_CASES_DATABASE_URL is not set")
+        return {}
+    if missing := [key_name(name) for name, keys in known.items() if keys is None]:
+        raise click.ClickException(f"nothing was changed: {' and '.join(missing)} is missing")
+    return {name: keys for name, keys in known.items() if keys}
+
+
+def _reseal_columns(
+    database: Database, key: str, columns: Iterable[SealedColumn], seal_for: Callable[[str], Seal]
+) -> list[str]:
+    """Encrypt the columns again with the current key. Return one line of text for each column with values that could
+    not be decrypted, unless those values are soon deleted anyway."""
+    lost = []
+    for column in columns:
+        count, unopened = key_rotation.reseal(database, column, seal_for(column.purpose))
+        click.echo(f"{count} of {column.name} were encrypted again")
+        if unopened and column.is_lasting:
+            lost.append(f"{unopened} of {column.name} ({key_name(key)})")
+    return lost

@@ -1,0 +1,266 @@
+"""The command `onehall case take-over`. It takes over the running cases of a department's former system."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import click
+from pydantic import SecretStr
+
+from chassis.config import settings
+from chassis.db.database import Database, Session
+from chassis.domain.calendars import published
+from chassis.domain.deadline_settings import LimitSettings
+from chassis.util import clock
+from cli.commands.legacy_import_report import Report
+from cli.common.identity_context import identity_call, note_change, sealing
+from cli.common.platform import cases_database
+from cli.common.progress import Progress
+from contracts.actors import SYSTEM
+from contracts.errors import InvalidInput
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
+from services.cases.catalogue import live, sheets
+from services.cases.catalogue.model import Catalogue
+from services.cases.seals import seals_of
+from services.cases.taking_over import columns as explained
+from services.cases.taking_over import commands, contacts, files, updating
+from services.cases.taking_over.columns import BrokenColumns, Columns
+from services.cases.taking_over.commands import AT_ONCE, Batch, Pair
+from services.cases.taking_over.former import FormerCase
+from services.cases.taking_over.items import Items
+from services.cases.taking_over.running import find_running
+from services.cases.taking_over.taken import Taken
+from services.cases.transaction import Transaction
+from services.cases.work.clock import Escalation, Rules
+from services.identity.assurance import TAKE_OVER
+from services.identity.identifiers.opened import find_accounts
+from services.identity.persons.cards import Card, read_card
+from services.identity.persons.opening import find_or_open
+from services.identity.text import is_same_name
+from services.identity.transaction import Call
+
+if TYPE_CHECKING:
+    from cli.commands.legacy_import_files import FileImport
+
+_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+_REASONS: Final = {
+    "/id_number": (
+        "applyer_page_code is no number of an identity document. Before that of a passport, write the country, such as"
+        " DEU C01X00T47"
+    ),
+    "/name": "applyer_name is no name of a person, or too long",
+}
+_SPLIT: Final = "Export the tables in parts, each with all rows of its cases, and take over one part at a time"
+_OTHER_NAME: Final = "applyer_name: somebody with another name has this ID number here. Check both"
+
+
+class TakeOverSettings(LimitSettings):
+    """The settings of `cases` that decide about time limits, and its key."""
+
+    cases_key: SecretStr
+    other_cases_key: SecretStr | None = None
+    answer_days: int = 10
+
+
+@click.command("take-over")
+@click.argument("paths", metavar="FILES...", nargs=-1, required=True, type=_FILE)
+@click.option("--dry-run", "is_dry", is_flag=True, help="Check everything, and change nothing.")
+@click.option("--columns", "explanation", type=_FILE, help="A file that explains other columns, words and codes.")
+@click.option(
+    "--files",
+    "folder",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    help="A folder with the cases' files: NUMBER/DOCUMENT.pdf, NUMBER_DOCUMENT.pdf, or NUMBER.jpg for the photo.",
+)
+def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, folder: Path | None) -> None:
+    """Take over the running cases of a department's former system.
+
+    FILES are its tables up_pro_accept, up_pro_process, up_pro_special_procedure, up_pro_material and up_pro_result, or
+    one list of cases: as text with separators, workbooks or JSON lines. Their names do not matter. Each may
+    have 50 MB, and all together 200,000 rows.
+
+    Each row that is left out is named by file and line, with the reason. All others are taken over.
+    Correct the files and run the
+    command again: it continues where it has ended. The output is a CSV file with the former and the new number of each
+    case, also of those from earlier runs.
+
+    Nobody gets a message about what has happened before. Exit code: 0, 1 if cases were left out because of faults, or 2
+    if nothing was done.
+    """
+    columns = _read_columns(explanation)
+    now = clock.now()
+    database = cases_database()
+    catalogue = live.published(database)
+    with Progress("reading the files") as progress:
+        export = _read(paths, columns)
+        progress.text = "checking the rows"
+        found = find_running(export, Items(catalogue, columns), now)
+        if found.doubts and not is_dry:
+            click.echo("\n".join(map(str, found.doubts)), err=True)
+            raise click.ClickException("nothing was taken over, because these rows may say that cases have ended")
+        report = Report(found, export.count_states(), is_dry)
+        run = _Run(database, identity_call(), catalogue, now, report)
+        if folder is not None:
+            run.use_files(folder, columns)
+        if not is_dry:
+            click.echo(BYTE_ORDER_MARK if not sys.stdout.isatty() else "", nl=False)
+            click.echo(lines([["former_number", "number"]]), nl=False)
+        for pairs in run.take(found.running, progress):
+            if not is_dry:
+                click.echo(lines([["\t" + harmless(pair.former), "\t" + pair.number] for pair in pairs]), nl=False)
+    # the standard output is the list of numbers
+    click.echo("\n".join(report.lines()).encode(errors="replace").decode(), err=True)
+    if report.has_faults:
+        sys.exit(1)
+
+
+def _read(paths: Iterable[Path], columns: Columns) -> files.Export:
+    unique = list({path.resolve(): path for path in paths}.values())
+    for path in unique:
+        if path.stat().st_size > sheets.MAX_BYTES:
+            raise click.ClickException(f"{path} is larger than {sheets.MAX_BYTES:,} bytes. {_SPLIT}")
+    is_name_enough = len({path.name for path in unique}) == len(unique)
+    try:
+        return files.read(((path.name if is_name_enough else str(path), path.read_bytes()) for path in unique), columns)
+    except files.TooManyRows:
+        raise click.ClickException(f"the files have more than {files.MAX_ROWS:,} rows. {_SPLIT}") from None
+
+
+def _read_columns(explanation: Path | None) -> Columns:
+    try:
+        return explained.read(explanation) if explanation else Columns()
+    except BrokenColumns as broken:
+        raise click.ClickException("; ".join(broken.args)) from None
+
+
+@dataclass(slots=True)
+class _Run:
+    """Takes over cases in batches of some hundreds, so that an interruption loses at most one batch."""
+
+    database: Database
+    identity: Call
+    catalogue: Catalogue
+    now: datetime
+    report: Report
+    files: FileImport | None = None
+
+    def use_files(self, folder: Path, columns: Columns) -> None:
+        # only this option needs the libraries for pictures, PDFs and buckets
+        from cli.commands.legacy_import_files import FileImport
+
+        numbers = {former.number for former in self.report.found.running}
+        self.files = FileImport(folder, numbers, columns.documents, self._transaction, self.report)
+
+    def take(self, cases: Sequence[FormerCase], progress: Progress) -> Iterator[list[Pair]]:
+        """Take over the cases. For each batch, yield the numbers of the cases that the platform now has. Counts and
+        faults go into the report."""
+        for start in range(0, len(cases), AT_ONCE):
+            progress.text = f"{start:,} of {len(cases):,} running cases done"
+            by_number = {former.number: former for former in cases[start : start + AT_ONCE]}
+            new, known = self._take(by_number)
+            yield [*known, *(Pair(each.former.number, each.case.number) for each in new)]
+            self.report.known += len(known)
+            for pair in known:
+                self._add_files(by_number[pair.former], pair.number)
+            for each in new:
+                self.report.count_taken(each, self._add_files(each.former, each.case.number or None))
+        if self.files:
+            self.files.name_rest()
+
+    def _take(self, by_number: Mapping[str, FormerCase]) -> tuple[list[Taken], list[Pair]]:
+        """Return the new cases of a batch, and those that were here before."""
+        cards = {number: card for number, former in by_number.items() if (card := self._card_of(former))}
+        cases, accounts = [by_number[number] for number in cards], self._find_accounts(cards)
+        with self._transaction() as tx:
+            prepared = commands.prepare(tx, cases, accounts)
+            if not self.report.is_dry:
+                contacts.complete(tx, cases, prepared.known)
+        with self._transaction() as tx:
+            updates = updating.prepare(tx, cases, prepared.known)
+            if not self.report.is_dry:
+                updating.save(tx, updates)
+        self.report.count_updates(updates)
+        ready, applicants = self._open_accounts(prepared.new, cards)
+        saved = self._save(ready, applicants) if ready and not self.report.is_dry else Batch(ready)
+        for former, reasons in (*prepared.failed, *saved.failed):
+            self._fail(former, reasons)
+        return saved.new, [*prepared.known, *saved.known]
+
+    def _save(self, ready: Sequence[Taken], applicants: Sequence[str]) -> Batch:
+        with self._transaction() as tx:
+            saved = commands.take_over(tx, ready, applicants)
+            note_change(tx.session, "case", ready[0].case.department, f"{len(saved.new)} running cases taken over")
+        return saved
+
+    def _add_files(self, former: FormerCase, number: str | None) -> list[str]:
+        return self.files.add(former, number) if self.files else []
+
+    def _find_accounts(self, cards: Mapping[str, Card]) -> commands.Accounts:
+        with sealing(), self.identity.transaction() as tx:
+            holders = find_accounts(tx.session, tx.keys.vault, {card.document for card in cards.values()})
+        return {
+            number: [each.subject for each in holders.get(card.document, ()) if is_same_name(each.name, card.name)]
+            for number, card in cards.items()
+        }
+
+    def _open_accounts(self, ready: Sequence[Taken], cards: Mapping[str, Card]) -> tuple[list[Taken], list[str]]:
+        """Find or open an account for each applicant. Return the cases for which this has worked, and their
+        accounts."""
+        if not ready:
+            return [], []
+        with sealing(), self.identity.transaction() as tx:
+            trial = tx.session.begin_nested()
+            found = find_or_open(tx, [cards[each.former.number] for each in ready], TAKE_OVER)
+            trial.rollback() if self.report.is_dry else trial.commit()
+        for each, account in zip(ready, found, strict=True):
+            if account is None:
+                self._fail(each.former, [_OTHER_NAME])
+        fitting = [each for each, account in zip(ready, found, strict=True) if account]
+        return fitting, [account.subject for account in found if account]
+
+    def _card_of(self, former: FormerCase) -> Card | None:
+        try:
+            return read_card(former.document, former.name)
+        except InvalidInput as wrong:
+            pointers = {fault["pointer"] for fault in wrong.faults}
+            self._fail(former, [reason for pointer, reason in _REASONS.items() if pointer in pointers])
+            return None
+
+    def _fail(self, former: FormerCase, reasons: Iterable[str]) -> None:
+        self.report.found.fail(former.row, [former.row.fault(reason) for reason in reasons])
+
+    @contextmanager
+    def _transaction(self) -> Iterator[Transaction]:
+        with self.database.transaction() as session:
+            yield within(session, self.catalogue, self.now)
+
+
+def within(session: Session, catalogue: Catalogue, now: datetime) -> Transaction:
+    """Return the context with which this command line calls the functions of `cases`."""
+    limits = _settings()
+    other = limits.other_cases_key
+    return Transaction(
+        session=session,
+        actor=SYSTEM,
+        now=now,
+        seals=seals_of(limits.cases_key.get_secret_value(), other.get_secret_value() if other else None),
+        read_catalogue=lambda: catalogue,
+        calendars=published(limits.calendar_file),
+        rules=Rules(
+            limits.due_soon_days,
+            tuple(Escalation(each.days, each.role) for each in limits.escalations),
+            limits.answer_days,
+        ),
+    )
+
+
+@cache
+def _settings() -> TakeOverSettings:
+    return settings.load(TakeOverSettings)

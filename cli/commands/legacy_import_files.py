@@ -1,0 +1,150 @@
+"""Imports the files of cases that are taken over (`onehall case take-over --files`)."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+from collections.abc import Callable, Collection, Mapping
+from contextlib import AbstractContextManager
+from pathlib import Path
+from typing import Final
+
+import click
+
+from chassis.config import settings
+from cli.commands.legacy_import_report import Report
+from contracts.errors import ActionNotAllowed, InvalidInput
+from contracts.files import MAX_SENT
+from gateway.files import type_detection
+from gateway.files.errors import FileRefused
+from gateway.files.settings import FileSettings
+from gateway.files.store import STORE_AWAY, FileStore
+from gateway.files.upload_streaming import part_name
+from services.cases.attachments import domain
+from services.cases.taking_over import attaching, folders
+from services.cases.taking_over.attaching import NewFile
+from services.cases.taking_over.files import Fault
+from services.cases.taking_over.folders import CaseFile
+from services.cases.taking_over.former import FormerCase
+from services.cases.transaction import Transaction
+
+_KNOWN: Final = "were here before"
+
+
+class _Unusable(Exception):
+    """A file cannot be imported. The argument says why."""
+
+
+class FileImport:
+    """A fault in a file is named and does not stop its case. A repeated run adds the files that are still missing."""
+
+    def __init__(
+        self,
+        folder: Path,
+        numbers: Collection[str],
+        explained: Mapping[str, str],
+        transaction: Callable[[], AbstractContextManager[Transaction]],
+        report: Report,
+    ) -> None:
+        self._folder, self._explained, self._transaction, self._report = folder, explained, transaction, report
+        try:
+            found = folders.read_folder(folder, numbers)
+        except folders.TooManyFiles:
+            raise click.ClickException(f"{folder} has more than {folders.MAX_FILES:,} files; split it") from None
+        self._waiting, self._others = dict(found.files), found.others
+        files = settings.load(FileSettings)
+        try:
+            self._store = FileStore(files.files_url, files.files_options)
+            self._store.look()
+        except STORE_AWAY as error:
+            raise _store_failed(error) from error
+
+    def add(self, former: FormerCase, number: str | None) -> list[str]:
+        """Import the files of a case, and return the documents that have one now. In a dry run, a new case has no
+        `number`."""
+        files: list[NewFile] = []
+        for each in self._waiting.pop(former.number, ()):
+            try:
+                file, content = self._read(former, each)
+                outcome = _KNOWN if _is_among(file, files) else self._add(number, file, content, files)
+            except _Unusable as error:
+                self._report.found.faults.append(Fault(str(each.path), 0, str(error)))
+                outcome = "have faults"
+            else:
+                files += [] if _is_among(file, files) else [file]
+            self._report.files[outcome] += 1
+        return [file.document.code for file in files]
+
+    def name_rest(self) -> None:
+        """Name the files whose cases were not taken over."""
+        rest = [*self._others, *(each.path for files in self._waiting.values() for each in files)]
+        reason = "skipped: its name does not begin with the number of a case that is taken over"
+        self._report.found.remarks += [Fault(str(path), 0, reason) for path in rest]
+        self._report.files["skipped"] += len(rest)
+
+    def _read(self, former: FormerCase, found: CaseFile) -> tuple[NewFile, bytes]:
+        path, document = found.path, folders.find_document(former.item, found.label, self._explained)
+        if isinstance(document, str):
+            raise _Unusable(document)
+        try:
+            if not path.resolve().is_relative_to(self._folder.resolve()):
+                raise _Unusable("this is a link that leads out of the folder; copy the file itself")
+            with path.open("rb") as file:
+                content = file.read(MAX_SENT + 1)
+            extension = type_detection.ending_in(path.suffix[1:].lower())
+            type_detection.inspect(io.BytesIO(content), extension, document.types, document.most_bytes)
+            name = domain.require_name(path.name)
+        except OSError as error:
+            raise _Unusable(f"the file cannot be read: {error.strerror}") from None
+        except InvalidInput:
+            raise _Unusable(f"its name is not UTF-8, or has over {domain.MAX_NAME} characters; rename it") from None
+        except FileRefused as refused:
+            accepted = f"{', '.join(document.types)} of up to {document.most_bytes // 2**20} MB"
+            raise _Unusable(f"the file is refused ({refused.fault}). {document.code} takes {accepted}") from None
+        return NewFile(document, name, len(content), hashlib.sha256(content).hexdigest()), content
+
+    def _add(self, number: str | None, file: NewFile, content: bytes, earlier: Collection[NewFile]) -> str:
+        if number is not None:
+            with self._transaction() as tx:
+                imported = attaching.find_imported(tx, number, file)
+            if imported and imported.status == domain.REFUSED:
+                raise _Unusable(f"the check after its import has refused the file ({imported.fault}); replace it")
+            if imported and imported.status in domain.HANDED_IN:
+                return _KNOWN
+        if sum(each.document == file.document for each in earlier) >= file.document.most:
+            raise _Unusable(f"{file.document.code} takes at most {file.document.most} files")
+        if number is None or self._report.is_dry:
+            return "would be imported"
+        return self._save(number, file, content)
+
+    def _save(self, number: str, file: NewFile, content: bytes) -> str:
+        try:
+            with self._transaction() as tx:
+                attachment = attaching.begin(tx, number, file)
+        except ActionNotAllowed:
+            raise _Unusable("its case has ended here meanwhile") from None
+        except InvalidInput:
+            limits = f"{domain.MOST_FILES} files and {domain.MOST_BYTES // 2**20} MB"
+            raise _Unusable(
+                f"no room: a case takes {limits}, {file.document.code} {file.document.most} files"
+            ) from None
+        if attachment is None:
+            return _KNOWN
+        part = part_name(0)
+        try:
+            self._store.write(attachment.id, part, content)
+        except STORE_AWAY as error:
+            raise _store_failed(error) from error
+        with self._transaction() as tx:
+            attaching.finish(tx, attachment, part)
+        return "imported"
+
+
+def _is_among(file: NewFile, files: Collection[NewFile]) -> bool:
+    return any((each.document, each.sha256) == (file.document, file.sha256) for each in files)
+
+
+def _store_failed(error: Exception) -> click.ClickException:
+    return click.ClickException(
+        f"the store for files cannot be written ({type(error).__name__}). Check ONEHALL_FILES_URL, and run this again"
+    )

@@ -1,0 +1,109 @@
+"""The command `onehall registry`. It manages the registers that the platform asks for evidence. Each one answers for a
+department or an organisation."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+from datetime import UTC, datetime
+from typing import Any
+
+import click
+
+from chassis.config import settings
+from cli.common.identity_context import note_change
+from cli.common.platform import cases_database
+from services.cases.catalogue.live import LiveCatalogue
+from services.cases.registries.adapter import NoAnswer, open_registry
+from services.cases.registries.settings import RegistrySettings
+from services.cases.sources import agreeing, commands, store
+from services.cases.sources.domain import Registry
+
+
+@click.group()
+def registry() -> None:
+    """Registers that answer requests for evidence."""
+
+
+@registry.command()
+@click.argument("name")
+@click.option("--owner", required=True, help="The department or organisation that the register answers for.")
+@click.option("--url", required=True, help="Its address, without /oauth/token and /v1/evidence.")
+@click.option("--client-id", default="onehall", show_default=True, help="Our client at the register.")
+@click.option("--kind", "kinds", multiple=True, required=True, help="A kind of evidence that it has. May be repeated.")
+def add(name: str, owner: str, url: str, client_id: str, kinds: tuple[str, ...]) -> None:
+    """Add the register NAME, or change it. Print it as JSON.
+
+    Set its secret in ONEHALL_EVIDENCE_SECRETS (NAME=secret) for the process `registries-cases`.
+    """
+    database = cases_database()
+    known = agreeing.known_in(LiveCatalogue().current(database))
+    plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"
+    described: dict[str, Any] = {"owner": owner, "url": url, "client_id": client_id, "kinds": kinds, "plain": plain}
+    with database.transaction() as session:
+        made = commands.add_registry(session, known, name, **described, now=datetime.now(UTC))
+        note_change(session, "registry", name, "added or changed")
+    click.echo(json.dumps(_view(made), ensure_ascii=False, indent=2))
+
+
+@registry.command("list")
+def list_registries() -> None:
+    """List all registers, also ended ones. Each is one line of JSON."""
+    with cases_database().transaction() as session:
+        for row in store.list_registries(session):
+            times = {name: value.isoformat() if value else None for name, value in _times(row).items()}
+            click.echo(json.dumps(dict(row._mapping) | times, ensure_ascii=False))
+
+
+@registry.command()
+@click.argument("name")
+def check(name: str) -> None:
+    """Check that the register NAME answers and knows us.
+
+    This asks it for a token, with the secret in ONEHALL_EVIDENCE_SECRETS.
+    """
+    with cases_database().transaction() as session:
+        described = store.get_registry(session, name)
+    if described is None:
+        raise click.ClickException(f"there is no register {name}")
+    secret = settings.load(RegistrySettings).secret_of.get(name)
+    if secret is None:
+        raise click.ClickException(f"ONEHALL_EVIDENCE_SECRETS has no secret for {name}")
+    try:
+        asyncio.run(_check(described, secret))
+    except NoAnswer as none:
+        raise click.ClickException(f"{described.url} does not answer like a register: {none.word}") from none
+    click.echo(f"{name} answers at {described.url} and knows {described.client_id}")
+
+
+@registry.command()
+@click.argument("name")
+def end(name: str) -> None:
+    """Stop asking the register NAME."""
+    with cases_database().transaction() as session:
+        commands.end_registry(session, name, datetime.now(UTC))
+        note_change(session, "registry", name, "ended")
+    click.echo("ended")
+
+
+async def _check(described: Registry, secret: str) -> None:
+    adapter = open_registry(described.url, described.client_id, secret)
+    try:
+        await adapter.check()
+    finally:
+        await adapter.close()
+
+
+def _view(made: Registry) -> dict[str, Any]:
+    return {
+        "name": made.name,
+        "owner": made.owner,
+        "url": made.url,
+        "client_id": made.client_id,
+        "kinds": list(made.kinds),
+    }
+
+
+def _times(row: Any) -> dict[str, datetime | None]:
+    return {"made_at": row.made_at, "ended_at": row.ended_at, "rests_until": row.rests_until}

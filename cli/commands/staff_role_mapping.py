@@ -1,0 +1,129 @@
+"""The command `onehall upstream staff`. It gives staff the roles that their office's login says."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+
+import click
+
+from chassis.util import yaml_files
+from cli.common.identity_context import identity_call, note_change, sealing
+from services.identity.accounts.roles import Post
+from services.identity.notices import office_lists
+from services.identity.notices.office_lists import Found
+from services.identity.notices.office_tokens import Calls
+from services.identity.staff import office_store, offices
+from services.identity.staff.office_rules import Change, Person, Rules, read_rules
+from services.identity.transaction import Call
+from services.identity.upstreams.asking import open_client
+from services.identity.upstreams.base import HasDepartments, ListsStaff, NotSignedIn
+
+
+@click.command()
+@click.argument("name")
+@click.argument("file", required=False, type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@click.option("--apply", "is_applied", is_flag=True, help="Make the changes that are shown.")
+def staff(name: str, file: Path | None, is_applied: bool) -> None:
+    """Show who gains and who loses which role, if the groups of the upstream NAME give the roles in FILE.
+
+    With --apply, the file counts from now on, and so do changes of the office's list. Without FILE, this shows what the
+    present rules change now. That is nothing, unless so many people would lose their roles at once that you must
+    confirm it with --apply.
+    """
+    first = identity_call()
+
+    def calls() -> Call:
+        return replace(first, now=datetime.now(UTC))
+
+    rules = _read(file) if file else _present(calls, name)
+    with sealing():
+        found, has_list = asyncio.run(_find(calls, name, rules))
+        for line in _told(name, found, rules):
+            click.echo(line)
+        if not is_applied:
+            click.echo("Nothing has changed. Add --apply to make it count.")
+            return
+        with calls().transaction() as tx:
+            offices.save_rules(tx, name, rules, has_list=has_list)
+            note_change(tx.session, "upstream", name, "staff changed")
+        if failed := office_lists.apply(calls, name, found):
+            raise click.ClickException(f"the rules count now, but the roles of {failed} people could not be changed")
+    click.echo("All of this counts now.")
+
+
+def _read(file: Path) -> Rules:
+    try:
+        return read_rules(yaml_files.read(file))
+    except ValueError as error:
+        raise click.ClickException(str(error)) from None
+
+
+def _present(calls: Calls, name: str) -> Rules:
+    with calls().transaction() as tx:
+        office = office_store.get(tx.session, name)
+    if office is None:
+        raise click.ClickException(f"{name} gives nobody a role yet: name a file that says which group gives which")
+    return office.rules
+
+
+async def _find(calls: Calls, name: str, rules: Rules) -> tuple[Found, bool]:
+    async with open_client() as http:
+        upstream = office_lists.open_upstream(calls(), name, http)
+        if rules.covers_sub_departments and not isinstance(upstream, HasDepartments):
+            raise click.ClickException(
+                f"{name} has no tree of departments: remove `sub_departments`, and name each group"
+            )
+        try:
+            found = await office_lists.find(calls, name, upstream, rules, renews=False)
+        except NotSignedIn as error:
+            raise click.ClickException(f"{name} does not say who works there: {error.word} ({error.reason})") from None
+        return found, isinstance(upstream, ListsStaff)
+
+
+def _told(name: str, found: Found, rules: Rules) -> Iterator[str]:
+    lines = [line for change in found.changes if (line := _line(change))]
+    yield from lines
+    yield f"{len(lines)} of {len(found.people)} people who use {name} here gain or lose something."
+    if found.members is not None:
+        known = {their_id for person in found.people for their_id in person.ids}
+        later = sum(bool(rules.post_of(groups).roles) for who, groups in found.members.items() if who not in known)
+        yield f"{later} others get their roles when they first sign in with {name}."
+    else:
+        yield from _doubts(name, [person for person in found.people if person.held and person.ids])
+    if losing := found.needs_operator:
+        yield f"{losing} would lose their roles at once. Is the list right? This never happens without --apply."
+
+
+def _doubts(name: str, staff: list[Person]) -> Iterator[str]:
+    if paused := ", ".join(person.username for person in staff if person.is_refused):
+        yield f"{name} no longer knows these sign-ins, so the roles are paused until the people come back: {paused}"
+    working = [person for person in staff if not person.is_refused]
+    if without := ", ".join(person.username for person in working if not person.has_token):
+        yield f"Nobody would notice if these leave, because there is no refresh token: {without}"
+    if failing := ", ".join(
+        f"{each.username} ({each.check_error})" for each in working if each.has_token and each.check_error
+    ):
+        yield f"The last check of these had no result: {failing}"
+
+
+def _line(change: Change) -> str:
+    """Return a line that says what changes for a person. It is empty if only their groups change, and this has no
+    effect on their roles or their place of work."""
+    person, before, after = change.person, change.person.given, change.post
+    gained = [role for role in after.roles if role not in before.roles]
+    lost = [role for role in before.roles if role not in after.roles]
+    parts = [f"gains {', '.join(gained)}"] if gained else []
+    parts += [f"loses {', '.join(lost)}"] if lost else []
+    if after.roles and _place(before) != _place(after):
+        parts.append(f"works at {_place(after)}")
+    if change.has_left:
+        parts.append("is no longer there")
+    return f"{person.username} ({person.name}): {', '.join(parts)}" if parts else ""
+
+
+def _place(post: Post) -> str:
+    return " and ".join(place for place in (post.department, post.hall) if place) or "no department"

@@ -1,0 +1,212 @@
+"""The command `onehall user`. It manages the accounts of citizens and staff. Every change is recorded in the access
+log, which `onehall audit` shows."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import sys
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
+
+import click
+
+from cli.commands.account_merge import join
+from cli.commands.account_recovery import recover
+from cli.common import existence_checks
+from cli.common.identity_context import identity_call, user_name_of
+from cli.common.platform import identity_database, operator_settings
+from contracts.actors import STAFF_ROLES
+from contracts.encodings import decode
+from services.identity import registering
+from services.identity.accounts.domain import Account
+from services.identity.accounts.roles import Post
+from services.identity.identifiers.domain import Particulars
+from services.identity.staff import commands as staff
+from services.identity.staff import queries, sign_in_state
+
+_ROLE = click.Choice(STAFF_ROLES)
+
+
+@click.group()
+def user() -> None:
+    """Accounts of citizens and staff."""
+
+
+user.add_command(recover)
+user.add_command(join)
+
+
+@user.command()
+@click.argument("username")
+@click.option(
+    "--password-stdin", is_flag=True, help="Read the password from standard input. Without it, you are asked."
+)
+@click.option("--name", help="The name that pages show. Without it, the user name.")
+@click.option("--email", help="The email address. On a local platform you can leave it out.")
+@click.option("--role", "roles", type=_ROLE, multiple=True, help="May be repeated. Without it, a citizen.")
+@click.option("--department", help="The department that the person works for.")
+@click.option("--hall", help="The hall where the person works. Officers of a hall see the cases of its region.")
+def add(
+    username: str,
+    password_stdin: bool,
+    name: str | None,
+    email: str | None,
+    roles: tuple[str, ...],
+    department: str | None,
+    hall: str | None,
+) -> None:
+    """Register the account USERNAME and print it as JSON."""
+    if not email and operator_settings().environment == "production":
+        raise click.UsageError("--email is missing")
+    password = _read_password() if password_stdin else _ask_password()
+    account = Account("", username, name or username, roles=roles, department=department, hall=hall)
+    particulars = Particulars(email=email or f"{username}@example.org")
+    post = Post(roles, department, hall)
+    registered = registering.register_account(
+        *(identity_call(), account, particulars, password),
+        confirm=lambda tx, subject: staff.note_change(tx, subject, f"added {post.words}"),
+    )
+    shown = dataclasses.asdict(registered) | {"email": particulars.email}
+    click.echo(json.dumps(shown, ensure_ascii=False, indent=2))
+
+
+def _read_password() -> str:
+    """Read one line from standard input and return it as the password. Nothing after it is read, because the program
+    that writes may keep the pipe open, or send the next password in it."""
+    written = sys.stdin.buffer.readline()
+    if b"\0" in written or written.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
+        # PowerShell writes UTF-16. There `readline` stops in the middle of a character, because the end of a line has
+        # two bytes, so read the rest, too
+        written += sys.stdin.buffer.read()
+    try:
+        return decode(written).partition("\n")[0].rstrip("\r")
+    except UnicodeDecodeError:
+        raise click.UsageError("the password cannot be read: save it as UTF-8") from None
+
+
+def _ask_password() -> str:
+    try:
+        password: str = click.prompt("Password", hide_input=True, confirmation_prompt=True, err=True)
+    except click.Abort:
+        if sys.stdin.isatty():
+            raise
+        raise click.UsageError("no terminal to ask for the password: give it with --password-stdin") from None
+    return password
+
+
+@user.command("list")
+@click.option("--role", type=_ROLE, help="Only accounts with this role.")
+@click.option("--department", help="Only accounts of this department.")
+def list_(role: str | None, department: str | None) -> None:
+    """List staff accounts and disabled accounts.
+
+    They are sorted by user name. Each is one line of JSON.
+    """
+    with identity_database().transaction() as session:
+        is_any = False
+        for member in queries.list_members(session, role=role, department=department):
+            is_any = True
+            click.echo(json.dumps(member, ensure_ascii=False))
+        if department and not is_any:
+            existence_checks.require_department(session, department)
+
+
+@user.command()
+@click.argument("username")
+def show(username: str) -> None:
+    """Print the account USERNAME as JSON.
+
+    It has roles, sessions, the last sign-in, and why the person may be unable to sign in. `sign_in` shows locks and
+    when they end, second factors, and unfinished recoveries. It also says which kinds of details are confirmed, such as
+    a phone number, but never shows them. Citizens see in their access log that you looked.
+    """
+    knows_locks = operator_settings().cookie_key is not None
+    with identity_call().transaction() as tx:
+        shown = queries.show(tx, user_name_of(tx.session, username))
+        shown["sign_in"] = sign_in_state.explain(tx, shown["subject"], knows_locks=knows_locks)
+    click.echo(json.dumps(shown, ensure_ascii=False, indent=2))
+
+
+@user.command()
+@click.argument("username")
+@click.option("--role", "roles", type=_ROLE, multiple=True, help="May be repeated.")
+@click.option("--department", help="The department. If it is another one than before, the old roles end.")
+@click.option("--hall", help="The hall where the person works. Officers of a hall see the cases of its region.")
+def grant(username: str, roles: tuple[str, ...], department: str | None, hall: str | None) -> None:
+    """Give USERNAME one more role, or another department or hall.
+
+    The next token has the change. If the person moves to another department, all old roles, sessions and tokens end at
+    once. Operators and auditors cannot have another role.
+    """
+    with identity_call().transaction() as tx:
+        post = staff.grant(tx, user_name_of(tx.session, username), roles, department=department, hall=hall)
+    _say(username, post)
+
+
+@user.command()
+@click.argument("username")
+@click.option("--role", "roles", type=_ROLE, multiple=True, help="May be repeated. Without it, all roles.")
+def revoke(username: str, roles: tuple[str, ...]) -> None:
+    """Remove roles from USERNAME.
+
+    Existing tokens keep the roles until they expire, for ten minutes at most. If you remove the last role, all sessions
+    and tokens end at once, and the account becomes a citizen's.
+    """
+    with identity_call().transaction() as tx:
+        post = staff.revoke(tx, user_name_of(tx.session, username), roles)
+    _say(username, post)
+
+
+@user.command()
+@click.argument("username")
+def disable(username: str) -> None:
+    """Block the account USERNAME. Whoever tries to sign in is told that the password is wrong.
+
+    Sessions and tokens end at once. Open pages stop working within 30 seconds. Existing access tokens work with the API
+    until they expire, for ten minutes at most.
+    """
+    with identity_call().transaction() as tx:
+        staff.disable(tx, user_name_of(tx.session, username))
+    click.echo(f"{username} is disabled")
+
+
+@user.command()
+@click.argument("username")
+def enable(username: str) -> None:
+    """Let USERNAME sign in again, with the same roles as before."""
+    with identity_call().transaction() as tx:
+        staff.enable(tx, user_name_of(tx.session, username))
+    click.echo(f"{username} is enabled")
+
+
+@user.command()
+@click.argument("username")
+def resume(username: str) -> None:
+    """Lift the pause of the roles of USERNAME.
+
+    Roles pause when the external login from which they come refuses the person's token, until the next sign-in there.
+    Do this only if you know that the person still works there: until that sign-in, nobody notices if they leave.
+    """
+    with identity_call().transaction() as tx:
+        was_paused = staff.resume(tx, user_name_of(tx.session, username))
+    resumed = f"the roles of {username} count again. Until their next external sign-in, nobody notices if they leave"
+    click.echo(resumed if was_paused else f"no role of {username} is paused")
+
+
+@user.command("reset-factors")
+@click.argument("username")
+def reset_factors(username: str) -> None:
+    """Remove the second factors of USERNAME, who lost them.
+
+    Do this only for a person whom you have met. Sessions and tokens end, and the owner is told. Staff have to set up a
+    new second factor at the next sign-in.
+    """
+    with identity_call().transaction() as tx:
+        staff.reset_factors(tx, user_name_of(tx.session, username))
+    click.echo(f"the second factors of {username} are removed")
+
+
+def _say(username: str, post: Post) -> None:
+    places = {"department": post.department, "hall": post.hall}
+    where = "".join(f", {kind} {name}" for kind, name in places.items() if name)
+    click.echo(f"{username}: {', '.join(post.roles) or 'no role'}{where}")

@@ -1,0 +1,1 @@
+"""What the commands share: output, i18n, settings and the context for calls to `identity`."""

@@ -1,0 +1,48 @@
+"""Says in which language a command speaks to people: that of the environment, as for other programs."""
+
+from __future__ import annotations
+
+import os
+import unicodedata
+from collections.abc import Mapping
+from functools import cache
+from pathlib import Path
+
+ENGLISH = "en"
+_FOLDER = Path(__file__).parents[1] / "locales"
+_TRADITIONAL = ("hant", "tw", "hk", "mo")
+
+
+def chosen(environment: Mapping[str, str] = os.environ) -> str:
+    """Return the language that `LC_ALL`, `LC_MESSAGES` or `LANG` names, or else English (POSIX, section 8.2: the first
+    one that is set counts)."""
+    names = ("LC_ALL", "LC_MESSAGES", "LANG")
+    locale = next((environment[name] for name in names if environment.get(name)), "").lower()
+    if not locale.startswith("zh"):
+        return ENGLISH
+    return "zh-Hant" if any(part in locale for part in _TRADITIONAL) else "zh-Hans"
+
+
+@cache
+def catalogue(language: str, name: str) -> Mapping[str, str]:
+    """Return the texts of one file in `locales` by their keys."""
+    # imported here, because most commands need no texts, and would wait for it
+    from babel.messages.pofile import read_po
+
+    with (_FOLDER / language / f"{name}.po").open("rb") as file:
+        return {str(message.id): str(message.string) for message in read_po(file) if message.id}
+
+
+def say(text: str, language: str | None = None) -> str:
+    """Translate an English text into this language, or into that of the environment.
+
+    The English text is the key in the catalogue, so no file is read for English. A text without a translation stays
+    English.
+    """
+    language = language or chosen()
+    return text if language == ENGLISH else catalogue(language, "commands").get(text, text)
+
+
+def columns(text: str) -> int:
+    """Return how many columns of a terminal a text takes. Chinese characters take two."""
+    return len(text) + sum(unicodedata.east_asian_width(each) in "WF" for each in text)

@@ -1,0 +1,122 @@
+"""What the commands that work on accounts and clients need: the encryption keys of `identity`, and the login name of
+the operator who runs the command."""
+
+from __future__ import annotations
+
+import getpass
+import os
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from typing import Any
+
+import click
+
+import chassis.crypto.encryption
+from chassis.db import change_log
+from chassis.db.database import Session
+from cli.common.platform import identity_database, operator_settings
+from contracts.access import COMMAND_LINE
+from contracts.actors import Actor
+from services.identity.identifiers.vault import Vault
+from services.identity.keys import Keys
+from services.identity.sealing import Seal, SealedOtherwise, SealingKeyUnusable
+from services.identity.staff import queries
+from services.identity.transaction import Call, Configuration
+
+
+def hand() -> Actor:
+    """Return the person who runs the command, for the logs. Their login name on this machine identifies them.
+
+    They need not sign in to an account of the platform. That would prove nothing, because whoever has the keys of this
+    command could use any account.
+    """
+    try:
+        login = os.environ.get("SUDO_USER") or getpass.getuser()
+    except (KeyError, OSError):
+        # a container's user may have no name, which raises a `KeyError` before Python 3.13
+        login = str(os.getuid())
+    return Actor(f"os:{login}", "onehall", COMMAND_LINE)
+
+
+def note_change(session: Session, kind: str, name: str, what: str) -> None:
+    """Record for `onehall changes` that the operator at the command line has changed something."""
+    change_log.note(session, kind, name, what, hand().subject)
+
+
+def identity_call() -> Call:
+    """Return the object with which this command calls the functions of `identity`. A missing encryption key is no error
+    until one of them needs it."""
+    settings = operator_settings()
+    configuration = Configuration(settings.environment, settings.base_url)
+    return Call(hand(), datetime.now(UTC), configuration, _keys, identity_database(), at_once)
+
+
+def _keys() -> Keys:
+    """Return the keys with which `identity` encrypts what it stores. Raise the same errors as `vault`."""
+    vault()
+    return Keys(*_cookie_keys())
+
+
+def at_once(function: Callable[..., Any], *arguments: Any) -> Any:
+    """Call a function directly and return its result.
+
+    This replaces a function of the service `identity`, which runs slow work elsewhere so that other calls need not
+    wait. A command has no other calls that could wait.
+    """
+    return function(*arguments)
+
+
+@contextmanager
+def sealing() -> Iterator[None]:
+    """While this context is open, turn errors about the encryption key into messages that tell the operator what is
+    wrong with it."""
+    try:
+        yield
+    except SealingKeyUnusable as error:
+        raise click.ClickException(f"ONEHALL_COOKIE_KEY cannot be used: {error}") from error
+    except SealedOtherwise as error:
+        message = "ONEHALL_COOKIE_KEY is not the key that identity uses; if identity has never run, start it"
+        raise click.ClickException(message) from error
+
+
+def seal(purpose: str) -> Seal:
+    key, other = _cookie_keys()
+    return Seal(key, purpose, other)
+
+
+def vault() -> Vault:
+    """Return the object that encrypts and decrypts identifiers, such as ID numbers. Raise `ClickException` if its key
+    is missing or cannot be used."""
+    with sealing():
+        return Vault(*_cookie_keys())
+
+
+def user_name_of(session: Session, said: str) -> str:
+    """Return the user name of the account that the operator means. `said` is the user name, or else the phone number,
+    email address or ID number of the account. Raise `NotFound` if there is none."""
+    return queries.name_of(session, queries.find(session, vault, said))
+
+
+def key_name(name: str) -> str:
+    return f"ONEHALL_{name.upper()}_KEY"
+
+
+def keys_of(name: str) -> tuple[str, str | None] | None:
+    """Return an encryption key and the second key that can still decrypt, from ONEHALL_<NAME>_KEY and
+    ONEHALL_OTHER_<NAME>_KEY. Return None if the first one is not set."""
+    settings = operator_settings()
+    key, other = getattr(settings, f"{name}_key"), getattr(settings, f"other_{name}_key")
+    return (key.get_secret_value(), other.get_secret_value() if other else None) if key else None
+
+
+def seal_under(keys: tuple[str, str | None], purpose: str) -> chassis.crypto.encryption.Seal:
+    key, other = keys
+    return chassis.crypto.encryption.Seal(key, purpose, other)
+
+
+def _cookie_keys() -> tuple[str, str | None]:
+    keys = keys_of("cookie")
+    if keys is None:
+        raise click.ClickException("ONEHALL_COOKIE_KEY is missing")
+    return keys

@@ -1,0 +1,136 @@
+"""The form in which `onehall doctor` and similar commands print what they found: lines for people or JSON for programs,
+and an exit code."""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from enum import StrEnum
+from typing import Any
+
+import click
+
+from cli.common import next_steps
+from cli.common.i18n import ENGLISH, columns, say
+
+WRONG_CODE, UNSEEN_CODE = 1, 2
+
+
+class State(StrEnum):
+    """The result of one check by `onehall doctor` or a similar command. `wrong` makes the exit code 1, and `unseen` (it
+    could not be checked) makes it 2. With `note` and `well` it stays 0."""
+
+    WRONG = "wrong"
+    UNSEEN = "unseen"
+    NOTE = "note"
+    WELL = "well"
+
+
+_SHOWN = {State.WRONG: "WRONG", State.UNSEEN: "?", State.NOTE: "note", State.WELL: "ok"}
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """One line of the answer of a command such as `onehall doctor`.
+
+    `what` names the thing, and `says` how it is. The other fields are optional: since when this is so, what people
+    notice of it (`hurt`), and which command the operator should run next.
+    """
+
+    state: State
+    what: str
+    says: str
+    since: datetime | None = None
+    hurt: str | None = None
+    next: str | None = None
+    more: dict[str, Any] = field(default_factory=dict)
+    """More details, which are printed only with `--json`."""
+
+    at: datetime | None = None
+    """When a single event happened that the line is about. If the line is about a state that lasts, `since` is set
+    instead."""
+
+    code: str | None = None
+    """What `onehall doctor` has found (`cli.common.findings`). Unlike the text, it stays the same in all languages."""
+
+    values: dict[str, Any] = field(default_factory=dict)
+    """The details of `code`, from which the texts are made."""
+
+
+def answer(lines: Iterable[Line], *, as_json: bool, verdict: str | None = None, language: str = ENGLISH) -> None:
+    """Print the lines and end the command. The exit code is 0 if all is well, 1 if something is wrong, and 2 if nothing
+    is wrong so far but not everything could be checked. `verdict` is a last line for people, which the JSON does not
+    have. `language` is that of the lines."""
+    found = [replace(line, next=line.next and next_steps.pasteable(line.next)) for line in lines]
+    states = {line.state for line in found}
+    state = next((each for each in (State.WRONG, State.UNSEEN) if each in states), State.WELL)
+    if as_json:
+        told = {"at": _time(datetime.now(UTC)), "state": state, "lines": [_plain(line) for line in found]}
+        click.echo(json.dumps(told, ensure_ascii=False, indent=2))
+    else:
+        _print(found, language)
+        if verdict:
+            click.echo(f"\n{verdict}")
+    sys.exit({State.WRONG: WRONG_CODE, State.UNSEEN: UNSEEN_CODE}.get(state, 0))
+
+
+with_json = click.option("--json", "as_json", is_flag=True, help="Print one JSON object, for programs.")
+"""The option `--json`, which `onehall doctor` and similar commands have. With it, they print one JSON object for
+programs."""
+
+
+def _print(lines: Sequence[Line], language: str) -> None:
+    measure = len if language == ENGLISH else columns
+    width = max((measure(line.what) for line in lines), default=0)
+    for line in lines:
+        since = ""
+        if at := line.since or line.at:
+            since = say(", since {time}" if line.since else ", {time}", language).format(time=clock(at, None, language))
+        state = say(_SHOWN[line.state], language)
+        gaps = " " * (6 - measure(state)), " " * (width - measure(line.what))
+        click.echo(f"{state}{gaps[0]}{line.what}{gaps[1]}  {line.says}{since}")
+        for label, text in (("effect: {text}", line.hurt), ("next: {text}", line.next)):
+            if text:
+                click.echo(f"{'':6}{'':{width}}  {say(label, language).format(text=text)}")
+
+
+def clock(at: datetime, now: datetime | None = None, language: str = ENGLISH) -> str:
+    """Return a time as text, such as `21:40 UTC (12 min ago)`. If it was not today, the day comes first."""
+    now = now or datetime.now(UTC)
+    at = at.astimezone(UTC)
+    day = "" if at.date() == now.date() else f"{at:%Y-%m-%d} "
+    return f"{day}{at:%H:%M} UTC" + say(" ({span} ago)", language).format(span=span(now - at, language))
+
+
+def span(time: timedelta, language: str = ENGLISH) -> str:
+    seconds = max(0, round(time.total_seconds()))
+    for text, length in (("{number} d", 86_400), ("{number} h", 3_600), ("{number} min", 60)):
+        if seconds >= 2 * length:
+            return say(text, language).format(number=seconds // length)
+    return say("{number} s", language).format(number=seconds)
+
+
+def moment(text: str | None) -> datetime | None:
+    """Parse a time that a process of the platform has reported as text. None stays None."""
+    return datetime.fromisoformat(text) if text else None
+
+
+def _plain(line: Line) -> dict[str, Any]:
+    values: dict[str, Any] = asdict(line)
+    values |= {name: time and _time(time) for name, time in (("since", line.since), ("at", line.at))}
+    values |= values.pop("more")
+    details = {name: _plain_value(value) for name, value in values.pop("values").items()}
+    return values | {"values": details} if line.code else {key: value for key, value in values.items() if key != "code"}
+
+
+def _plain_value(value: Any) -> Any:
+    if isinstance(value, datetime):
+        return _time(value)
+    return round(value.total_seconds()) if isinstance(value, timedelta) else value
+
+
+def _time(at: datetime) -> str:
+    return at.astimezone(UTC).isoformat(timespec="seconds").replace("+00:00", "Z")

@@ -1,0 +1,1 @@
+"""`onehall demo`: sample data and stories."""

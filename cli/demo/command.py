@@ -1,0 +1,128 @@
+"""The command `onehall demo`. It creates the demo's accounts and clients on a local platform, plays its stories, and
+prints the emails that were sent."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import click
+
+from chassis.config.hardening_checks import is_elsewhere
+from chassis.config.settings import load_local_environment, local_environment
+from cli.common.platform import operator_settings
+from cli.demo import production_guard
+from cli.demo.mailbox import PLACES, KeptMails
+from services.identity.demo import ACCOUNTS
+
+_meant = click.option(
+    "--yes", "is_meant", is_flag=True, help="Invent people even if the platform may be one that real people use."
+)
+
+
+@click.group()
+def demo() -> None:
+    """The demo of a local platform: its accounts, and its stories."""
+
+
+@demo.command()
+@_meant
+def seed(is_meant: bool) -> None:
+    """Create the demo's accounts, clients, subscriptions and standard texts.
+
+    You can run this again. It does not work in production.
+    """
+    if not is_meant:
+        production_guard.require_test_platform(production_guard.BASE, production_guard.IDENTITY, production_guard.CASES)
+    from cli.demo import seed  # its libraries load slowly, and the other commands of the demo do not need them
+
+    seed.create(operator_settings())
+
+
+@demo.command()
+@_meant
+def year(is_meant: bool) -> None:
+    """Invent a year of cases and messages on the running platform, and count them.
+
+    In its last month, a step takes nine days, a photo is never accepted, and twelve people miss parking. A supervisor
+    finds this at /work/mend. If you run this again, it adds only what an interrupted run has left out. It does not work
+    in production.
+    """
+    if not is_meant:
+        production_guard.require_test_platform(
+            production_guard.BASE, production_guard.IDENTITY, production_guard.CASES, production_guard.RATING
+        )
+    if operator_settings().environment != "local":
+        raise click.ClickException("the cases of the demo are invented, so they are created on local platforms only")
+    from cli.demo import sample_year  # this also loads slowly
+
+    sample_year.invent()
+
+
+@demo.command()
+@click.argument("username", type=click.Choice([account.username for account in ACCOUNTS]), metavar="ACCOUNT")
+def token(username: str) -> None:
+    """Print an access token of a demo account, such as `citizen` or `officer`, to try the API with.
+
+    Use it within ten minutes: TOKEN=$(onehall demo token officer). It does not work in production.
+    """
+    base = _local_base()
+    from cli.demo import api_helpers  # this loads slowly, too
+
+    click.echo(api_helpers.get_token(base, username))
+
+
+@demo.command()
+@click.option("--closed", is_flag=True, help="Let `officer` approve it.")
+def case(closed: bool) -> None:
+    """File a case as `citizen`, and print its number, to try the API with.
+
+    NUMBER=$(onehall demo case). It does not work in production.
+    """
+    base = _local_base()
+    from cli.demo import api_helpers  # this loads slowly, too
+
+    click.echo(api_helpers.file_case(base, closed=closed))
+
+
+@demo.command()
+@_meant
+def play(is_meant: bool) -> None:
+    """Play the demo's stories on the running platform, and print them.
+
+    There are a case over four channels, a combined application, a case of two regions, a bad rating that ends well, and
+    people who sign in with the logins that they have. The sign-in page then has the buttons of these logins.
+    """
+    if not is_meant:
+        production_guard.require_test_platform(production_guard.BASE, production_guard.IDENTITY)
+    load_local_environment()
+    from cli.demo import stories as story  # its libraries load slowly, and no other command needs them
+
+    story.play()
+
+
+@demo.command()
+@click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
+def mails(folder: Path) -> None:
+    """Print the emails that a local platform has kept in FOLDER, oldest first.
+
+    A local platform sends no email to anybody. The folder is var/mail, or /tmp/mail in Compose's `mail-sink`.
+    """
+    if missing := [place for place in PLACES if not (folder / place).is_dir()]:
+        raise click.ClickException(f"{folder} is not a folder of emails: it has no folder `{missing[0]}`")
+    for mail in KeptMails(folder).read():
+        click.echo(f"To: {mail.to}\nSubject: {mail.subject}\n\n{mail.text}\n{'-' * 40}")
+
+
+def _local_base() -> str:
+    """Return the address of the local platform. Raise `ClickException` if the settings are those of another one.
+
+    Somebody's shell may have only the address of another platform, and then the other settings are the local ones.
+    """
+    settings = operator_settings()
+    if settings.environment != "local":
+        raise click.ClickException("the demo accounts exist on local platforms only")
+    base = settings.base_url
+    if is_elsewhere(urlsplit(base).hostname) and base != local_environment().get("ONEHALL_BASE_URL"):
+        raise click.ClickException(f"{base} is not the local platform: unset ONEHALL_BASE_URL")
+    return base

@@ -1,0 +1,81 @@
+"""The demo's story of two people who sign in with external logins: a citizen with 浙里办, and a new officer with the
+messenger of her office. Both only click a few times, and type nothing."""
+
+from __future__ import annotations
+
+import os
+import re
+from dataclasses import dataclass
+from urllib.parse import urljoin
+
+import httpx2
+
+from chassis.net.ca_bundle import authorities
+from cli.common.identity_context import identity_call
+from services.identity.demo_logins import WECOM, ZHELIBAN, logins, posts
+from services.identity.staff import offices
+from services.identity.staff.office_rules import Rules
+from services.identity.upstreams import commands, store
+from services.identity.upstreams.kinds.known import KINDS
+
+CITIZEN, OFFICER = "王小明", "钱伟"
+_PAGES = {CITIZEN: (ZHELIBAN, "/account/"), OFFICER: (WECOM, "/department/")}
+"""With which login each of them comes, and the page that they want."""
+
+
+@dataclass(frozen=True)
+class LoginsStory:
+    """What happened in the story of the external logins. `presses` says how many clicks each person needed to sign in.
+    `sign_in` is the address of the sign-in page, and `contacts` that of the office's list of staff."""
+
+    presses: dict[str, int]
+    sign_in: str
+    contacts: str
+
+
+def connect(url: str) -> None:
+    """Set up both external logins, so that the sign-in page shows their buttons. `url` is the address at which they
+    answer. Staff of the office get roles according to their department."""
+    with identity_call().transaction() as tx:
+        for name, login in logins(url).items():
+            if store.get(tx.session, name) is None:
+                commands.add_upstream(tx, KINDS[login.kind], name, login.label, login.settings)
+            commands.set_open(tx, name, is_open=True)
+        offices.save_rules(tx, WECOM, Rules(posts()), has_list=True)
+
+
+def play(base: str) -> LoginsStory:
+    """Connect both logins, and sign both people in. Raise an error of `httpx2` or `LookupError` if one of them does not
+    get to their page."""
+    url = os.environ["ONEHALL_DEMO_LOGINS_URL"]
+    connect(url)
+    presses = {name: _sign_in(base, name, *_PAGES[name]) for name in (CITIZEN, OFFICER)}
+    return LoginsStory(presses, f"{base}/login/start", f"{url}/contacts")
+
+
+def _sign_in(base: str, name: str, login: str, target: str) -> int:
+    """Click the button of the external login, and then the person's name on its page. Return the number of clicks."""
+    with httpx2.Client(timeout=30, trust_env=False, verify=authorities(), follow_redirects=True) as browser:
+        there = browser.get(f"{base}/login/with/{login}", params={"next": target}).raise_for_status()
+        address = re.search(rf'href="([^"]+)">{name}<', there.text)
+        if address is None:
+            raise LookupError(f"{login} does not know {name}")
+        page = browser.get(urljoin(str(there.url), address[1].replace("&amp;", "&"))).raise_for_status()
+        presses = 2
+        if page.url.path == "/login/arrived":
+            # they are here for the first time, and say that this is them
+            seen = re.findall(r'name="seen" value="([^"]+)"', page.text)
+            browser.post(page.url, data={"seen": seen}).raise_for_status()
+            presses += 1
+        arrived = browser.get(f"{base}{target}").raise_for_status()
+        if arrived.url.path != target:
+            raise LookupError(f"{name} could not sign in with {login}")
+        return presses
+
+
+def tell(story: LoginsStory) -> None:
+    print("\nTwo people signed in with logins that they have already, and typed nothing\n")
+    for name, presses in story.presses.items():
+        print(f"  {name}  pressed {presses} times")
+    print(f"\nWithin half a minute, both buttons are at {story.sign_in}")
+    print(f"Whoever leaves the office at {story.contacts} has no roles here five minutes later")

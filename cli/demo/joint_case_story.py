@@ -1,0 +1,109 @@
+"""The demo's story of a combined application: a child is born, and the parents fill in one form for three departments.
+The departments work at the same time, and one of them refuses its part."""
+
+from __future__ import annotations
+
+import base64
+from contextlib import closing
+from dataclasses import dataclass
+from typing import Any
+
+import httpx2
+
+from cli.demo import texts
+from cli.demo.oidc_client import Client, sign_in
+
+ITEM = "birth"
+REGISTRATION, INSURANCE, CARD = "birth-registration", "newborn-insurance", "newborn-social-card"
+CARDS = "parents-identity-cards"
+OFFICERS = {REGISTRATION: "officer", INSURANCE: "officer3", CARD: "officer4"}
+_SCAN = base64.b64decode(
+    "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
+)
+"""An image of one grey pixel, which the demo uploads instead of a scan of the parents' identity cards."""
+
+
+@dataclass(frozen=True)
+class JointStory:
+    """What happened to the combined application.
+
+    `before` has the state of each of its parts right after filing, and `whole` is the application at the end, as the
+    applicant reads it. `files` has the file of the parents' cards that each of two departments sees, to show that it is
+    the same one.
+    """
+
+    number: str
+    before: dict[str, str]
+    whole: dict[str, Any]
+    files: dict[str, list[str]]
+
+
+def play(base: str, web: Client, citizen: httpx2.Client, officer: httpx2.Client, password: str) -> JointStory:
+    """Play the story of the combined application, and return what happened.
+
+    The citizen sends one form and one file. One department refuses the insurance, and another approves the registration
+    of the child. The platform then starts the third part, the social security card, which needs the registration.
+    """
+    filed = _file(citizen)
+    number = filed["number"]
+    with (
+        closing(sign_in(base, web, OFFICERS[INSURANCE], password)) as insurer,
+        closing(sign_in(base, web, OFFICERS[CARD], password)) as maker,
+    ):
+        numbers = _numbers(filed)
+        files = {
+            item: _files(reader, numbers[item]) for item, reader in ((REGISTRATION, officer), (INSURANCE, insurer))
+        }
+        _decide(insurer, numbers[INSURANCE], "refuse", texts.INSURED_ALREADY)
+        _decide(officer, numbers[REGISTRATION], "approve", texts.REGISTERED)
+        _decide(maker, _numbers(_read(citizen, number))[CARD], "approve", texts.CARD_MADE)
+    return JointStory(number, _states(filed), _read(citizen, number), files)
+
+
+def _file(citizen: httpx2.Client) -> dict[str, Any]:
+    """Save a draft, upload the scan to it once, and file the application with both. Return the filed application."""
+    form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
+    draft = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": form}).raise_for_status().json()["id"]
+    scan = {"file": ("cards.png", _SCAN, "image/png")}
+    citizen.post(f"/api/v1/drafts/{draft}/documents?document={CARDS}", files=scan).raise_for_status()
+    filing = citizen.post(
+        "/api/v1/joint-cases", json={"item": ITEM, "form": form}, headers={"Idempotency-Key": draft}
+    ).raise_for_status()
+    return dict(filing.json())
+
+
+def _decide(officer: httpx2.Client, number: str, action: str, note: str) -> None:
+    for said in ({"action": "accept"}, {"action": action, "note": note}):
+        officer.post(f"/api/v1/cases/{number}/actions", json=said).raise_for_status()
+
+
+def _read(citizen: httpx2.Client, number: str) -> dict[str, Any]:
+    return dict(citizen.get(f"/api/v1/joint-cases/{number}").raise_for_status().json())
+
+
+def _files(reader: httpx2.Client, number: str) -> list[str]:
+    """Return the ids of the files with the parents' cards, as an officer reads them in the case of one department."""
+    documents = reader.get(f"/api/v1/cases/{number}/documents").raise_for_status().json()["asked"]
+    return [file["id"] for document in documents if document["code"] == CARDS for file in document["files"]]
+
+
+def _numbers(whole: dict[str, Any]) -> dict[str, str]:
+    return {part["item"]: part["number"] for part in whole["parts"]}
+
+
+def _states(whole: dict[str, Any]) -> dict[str, str]:
+    return {part["item"]: part["state"] for part in whole["parts"]}
+
+
+def tell(story: JointStory) -> None:
+    """Print the state of each part of the combined application, as its page shows it."""
+    print(f"\nCombined application {story.number}: one form, three departments\n")
+    notes = {entry["item"]: entry["note"] for entry in story.whole["history"] if entry["note"]}
+    for part in story.whole["parts"]:
+        way = f"{story.before[part['item']]} -> {part['state']}"
+        print(f"  {part['item_name']['en']:<40}{part['department']:<20}{way:<24}{notes.get(part['item'], '')}")
+    parts, files = len(story.files), {file for each in story.files.values() for file in each}
+    print(
+        f"\n  The parents' identity cards were handed in once: {parts} departments read {len(files)} file."
+        f" Everything is on one page: /joint/{story.number}"
+    )

@@ -1,0 +1,52 @@
+"""Reads the emails that a local platform has kept in its folder `var/mail` (`onehall.local.fakes.mail_sink`)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from email import message_from_bytes, policy
+from functools import cache
+from pathlib import Path
+
+PLACES = ("new", "cur")
+"""The subfolders with emails. A mail program moves those that somebody has read to the second one."""
+
+
+@dataclass(frozen=True, slots=True)
+class KeptMail:
+    id: str
+    to: str
+    subject: str
+    text: str
+
+
+class KeptMails:
+    """The emails in `folder`. If `only_new` is true, these are only the emails that arrive after this object was
+    created. Use this to wait for an email, because reading thousands of former ones takes longer than the email."""
+
+    def __init__(self, folder: Path, *, only_new: bool = False) -> None:
+        self._folder = folder
+        self._former = {_key(path) for path in self._files()} if only_new else set[str]()
+
+    def read(self) -> list[KeptMail]:
+        """Return the emails, oldest first."""
+        wanted = [path for path in self._files() if _key(path) not in self._former]
+        return [read(path) for path in sorted(wanted, key=lambda path: (path.stat().st_mtime_ns, path.name))]
+
+    def _files(self) -> Iterator[Path]:
+        return (path for place in PLACES for path in (self._folder / place).iterdir())
+
+
+def _key(path: Path) -> str:
+    """Return the part of a file's name that stays when a mail program marks the email as read."""
+    return path.name.partition(":")[0]
+
+
+@cache
+def read(path: Path) -> KeptMail:
+    """Return the email in a file. Each file is read only once, because whoever waits for an email looks again and
+    again."""
+    mail = message_from_bytes(path.read_bytes(), policy=policy.default)
+    part = mail.get_body(("plain",))
+    text = str(part.get_content()) if part else ""
+    return KeptMail(str(mail["Message-ID"]), str(mail["To"]), str(mail["Subject"]), text)

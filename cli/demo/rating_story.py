@@ -1,0 +1,107 @@
+"""The demo's story of a bad rating. The department has to answer it and put things right. The matter only ends when the
+citizen says so."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import closing
+from dataclasses import dataclass
+from typing import Any
+
+import httpx2
+from authlib.integrations.httpx_client import OAuth2Client
+
+from cli.demo import texts
+from cli.demo.oidc_client import Client, get_name, sign_in
+
+ITEM = "residence-permit"
+CITIZEN = "citizen2"
+RATING = {"score": 2, "comment": texts.SENT_AROUND}
+STEPS = {
+    "answer": texts.SORRY,
+    "settle": texts.PUT_RIGHT,
+}
+"""What the department writes to the citizen after the bad rating, by the action with which it is sent."""
+EXPECTED = [
+    ("case.submitted", "citizen"),
+    ("case.accepted", "officer"),
+    ("case.approved", "officer"),
+    ("case.closed", "officer"),
+    ("case.rated", "citizen"),
+    ("case.rectification-opened", "citizen"),
+    ("case.rectification-verified", "officer"),
+    ("case.rectification-answered", "officer"),
+    ("case.rectification-settled", "officer"),
+    ("case.rectification-closed", "citizen"),
+]
+
+
+@dataclass(frozen=True)
+class RatingStory:
+    """What happened after the bad rating. `officer` is the name of the person who verified it.
+
+    `asked` is what the department did about the rating (the rectification), at the time when the citizen was asked
+    whether this is enough. `ended` is the rectification after the citizen's answer. `history` is the history of the
+    case.
+    """
+
+    number: str
+    officer: str
+    asked: dict[str, Any]
+    ended: dict[str, Any]
+    history: list[dict[str, Any]]
+
+
+def play(
+    base: str,
+    web: Client,
+    officer: OAuth2Client,
+    password: str,
+    wait: Callable[[str, Callable[[], list[dict[str, Any]] | None]], list[dict[str, Any]]],
+) -> RatingStory:
+    """Play the story of the bad rating, and return what happened. `wait` is a function that calls another function
+    again and again until it returns something."""
+    with closing(sign_in(base, web, CITIZEN, password)) as citizen:
+        number = _be_served(citizen, officer)
+        citizen.post(f"/api/v1/cases/{number}/rating", json=RATING).raise_for_status()
+        rating = citizen.get(f"/api/v1/cases/{number}/rating").raise_for_status().json()
+        address = f"/api/v1/rectifications/{rating['rectification']}"
+
+        def act(person: httpx2.Client, action: str, **more: str) -> dict[str, Any]:
+            said = {"action": action, **more}
+            return dict(person.post(f"{address}/actions", json=said).raise_for_status().json())
+
+        act(officer, "verify")
+        for action, note in STEPS.items():
+            act(officer, action, note=note)
+        return RatingStory(
+            number=number,
+            officer=get_name(base, officer),
+            asked=citizen.get(address).raise_for_status().json(),
+            ended=act(citizen, "satisfied"),
+            history=wait("the history of the rectification", lambda: _whole_history(citizen, number)),
+        )
+
+
+def _be_served(citizen: httpx2.Client, officer: httpx2.Client) -> str:
+    form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
+    filed = citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status().json()
+    for action in ("accept", "approve"):
+        officer.post(f"/api/v1/cases/{filed['number']}/actions", json={"action": action}).raise_for_status()
+    return str(filed["number"])
+
+
+def _whole_history(citizen: httpx2.Client, number: str) -> list[dict[str, Any]] | None:
+    history = citizen.get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
+    return history if [(entry["event"], entry["actor"]) for entry in history] == EXPECTED else None
+
+
+def tell(story: RatingStory) -> None:
+    print(f"\nCase {story.number}: a bad rating ({RATING['score']} of 5) and what followed\n")
+    for entry in story.history:
+        print(f"  {entry['sequence']:>2}  {entry['event']:<29}{entry['actor']}")
+    print(f"\n  Citizen: {RATING['comment']}")
+    for entry in story.asked["history"]:
+        if entry["action"] in STEPS:
+            print(f"  Department: {entry['text']}")
+    print(f"\n  Checked by {story.officer}. Asked again at the end, the citizen is {story.ended['outcome']}.")

@@ -1,0 +1,38 @@
+"""Creates the demo's accounts, clients, subscriptions and standard texts, for `onehall demo seed`."""
+
+from __future__ import annotations
+
+import os
+from datetime import UTC, datetime
+
+import click
+
+from chassis.config.settings import database_url
+from chassis.db.database import Database
+from cli.common.identity_context import identity_call
+from cli.common.platform import OperatorSettings
+from services.cases.partners.demo import seed_partner
+from services.cases.sources.demo import seed_registers
+from services.cases.subscriptions import commands as subscriptions
+from services.cases.texts.demo import seed_texts
+from services.identity import commands
+from services.identity.accounts.domain import DemoDataInProduction
+from services.identity.demo import DEPARTMENTS
+
+
+def create(settings: OperatorSettings) -> None:
+    if settings.notify_client_secret is None:
+        raise click.ClickException("ONEHALL_NOTIFY_CLIENT_SECRET is missing")
+    notify_secret = settings.notify_client_secret.get_secret_value()
+    now = datetime.now(UTC)
+    try:
+        commands.seed_demo(identity_call(), notify_secret)
+    except DemoDataInProduction as error:
+        message = "everybody knows the password of the demo accounts, so they are created on local platforms only"
+        raise click.ClickException(message) from error
+    with Database(database_url("cases"), pool_size=1).transaction() as session:
+        for department in DEPARTMENTS:
+            subscriptions.add_own_subscription(session, department, "cases", created_by="demo", now=now)
+        seed_registers(session, os.environ.get("ONEHALL_DEMO_REGISTERS_URL"), now)
+        seed_partner(session, now)
+        seed_texts(session, DEPARTMENTS, now)

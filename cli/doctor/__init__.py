@@ -1,0 +1,1 @@
+"""`onehall doctor` and its checks."""

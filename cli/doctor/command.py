@@ -1,0 +1,296 @@
+"""The command `onehall doctor`. It checks everything that the platform needs, and says whether a fault is in the
+platform or in something that others run."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import sys
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import UTC, date, datetime
+from functools import partial
+from typing import Any, BinaryIO
+
+import click
+
+from chassis.config import settings
+from chassis.observability import dependency_health, disk_space, statusz
+from chassis.util.state_folder import state_folder
+from cli.commands import queues
+from cli.common import next_steps, parallel, process_status
+from cli.common.findings import Finding, words
+from cli.common.i18n import ENGLISH, chosen
+from cli.common.output import Line, State, answer, moment, with_json
+from cli.common.process_status import Told, Unfound
+from cli.doctor import (
+    clock_skew,
+    database_locks,
+    databases,
+    dependency_reports,
+    expiries,
+    external_logins,
+    hardening,
+    impact,
+    manual_repairs,
+    root_causes,
+    wrongly_issued_results,
+)
+from cli.doctor.dependency_reports import Sight, standing_fault
+from contracts import release, topology
+
+SHORT_SECONDS = 3.0
+"""How long the checks that read tables may take if a database is known to be locked or down."""
+
+LEAST_FREE_BYTES = 1_000_000_000
+UNNUMBERED = {"235fa0e": "0.3.0", "761f833": "0.4.0"}
+"""The versions of the releases whose processes report only their commit."""
+
+
+@click.command()
+@click.option("--hardening", "is_hardening", is_flag=True, help="Show instead what makes the platform less safe.")
+@click.option(
+    "--policies",
+    type=click.File("rb"),
+    help="With --hardening: a file with the network policies of Kubernetes, or - for the standard input.",
+)
+@with_json
+def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None:
+    """Show what is wrong with the platform, and what to do.
+
+    You see since when it is wrong, what people notice, and which command comes next. There is a line for each process
+    and database, for disk, broker, email, text messages, registers and files, and for everything that ends within 30
+    days. The processes report what they last saw, so no outside server is asked. Exit code: 0 if all is well, 1 if
+    something is wrong, 2 if not everything could be checked.
+    """
+    if policies and not is_hardening:
+        raise click.UsageError("--policies needs --hardening")
+    # programs read the same with every language
+    language = ENGLISH if as_json else chosen()
+    if "ONEHALL_ENVIRONMENT" not in os.environ and not settings.local_environment():
+        sys.exit(words("no-platform", {"file": state_folder() / "environment"}, language))
+    settings.load_local_environment()
+    found = hardening.find(policies.read() if policies else None) if is_hardening else _find()
+    lines = [finding.in_words(language) for finding in found]
+    verdict = None if is_hardening else _verdict(lines, language)
+    lines.sort(key=lambda line: list(State).index(line.state))
+    answer(lines, as_json=as_json, verdict=verdict, language=language)
+
+
+def _find() -> list[Finding]:
+    first = parallel.look(
+        {"processes": process_status.ask_all, "databases": databases.look, "locks": database_locks.find}
+    )
+    told = first["processes"]
+    from_here = first["databases"] if isinstance(first["databases"], dict) else {}
+    held = first["locks"] if isinstance(first["locks"], list) else []
+    # these checks read tables. They come second, or they would wait for a lock, and count among those who wait
+    seconds = SHORT_SECONDS if held or any(from_here.values()) else parallel.LIMIT_SECONDS
+    tables: dict[str, Callable[[], object]] = {
+        "ends": partial(expiries.find, seconds - 1),
+        "logins": external_logins.read,
+    }
+    of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
+    looks = parallel.look(tables | of_cases, seconds)
+    # these come first, because they may be the cause of the other faults
+    found = [*_about_disk(told), *held, *_about_alerts(), *_about_processes(told)]
+    seen = dependency_reports.reported(told) if isinstance(told, list) else {}
+    if isinstance(known := looks["logins"], external_logins.Logins):
+        seen = known.without_removed(seen)
+    found += databases.faults(from_here, seen)
+    found += [_about_part(part, reports) for part, reports in sorted(seen.items())]
+    if isinstance(told, list):
+        found += [*_about_stand_ins(told), *_about_seals(told), *_about_calendar(told), *_about_proxies(told)]
+        found += queues.faults(told)
+    found += looks["ends"] if isinstance(looks["ends"], list) else [Finding(State.UNSEEN, "ends-unseen")]
+    stored = [each for name in of_cases if isinstance(each := looks[name], list)]
+    found += [finding for each in stored for finding in each]
+    found += [Finding(State.UNSEEN, "stored-unseen")] if len(stored) < len(of_cases) else []
+    found += known.findings() if isinstance(known, external_logins.Logins) else []
+    version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
+    return [*root_causes.without_effects(found), version]
+
+
+def _verdict(lines: Sequence[Line], language: str) -> str:
+    wrong = [line for line in lines if line.state == State.WRONG]
+    theirs = [line.what for line in wrong if line.more.get("is_theirs")]
+    if not wrong:
+        which = "unseen" if any(line.state == State.UNSEEN for line in lines) else "well"
+    elif len(theirs) == len(wrong):
+        which = "theirs"
+    else:
+        which = "both" if theirs else "ours"
+    return words(f"verdict.{which}", {"theirs": ", ".join(theirs)}, language)
+
+
+# Findings about processes
+
+
+def _about_processes(told: object) -> Iterator[Finding]:
+    if isinstance(told, Unfound):
+        yield Finding(State.UNSEEN, told.args[0])
+    if not isinstance(told, list):
+        return
+    if not any(each.said for each in told):
+        yield Finding(State.WRONG, "platform-down", next=next_steps.start())
+        return
+    by_process: defaultdict[str, list[Told]] = defaultdict(list)
+    for each in told:
+        by_process[topology.process_of(each.name) if each.said is None else each.process].append(each)
+    known = [process.name for process in process_status.expected()]
+    for name in (*known, *(name for name in by_process if name not in known)):
+        yield _about_process(name, by_process.get(name, []))
+    releases = {_release_of(each.said) for each in told if each.said}
+    if len(releases) > 1:
+        yield Finding(State.NOTE, "several-releases", {"number": len(releases), **_joined(releases, ", ")})
+    yield from clock_skew.find(told)
+
+
+def _release_of(status: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the version and the commit of a process. One that reports no version is of a release before 0.5."""
+    commit = str(status["commit"])[:12]
+    return str(status.get("version") or UNNUMBERED.get(commit[:7], "<0.5")), commit
+
+
+def _joined(releases: Iterable[tuple[str, str]], separator: str) -> dict[str, str]:
+    """Return the versions and the commits as two texts, in the same order."""
+    versions, commits = zip(*sorted(releases), strict=True)
+    return {"versions": separator.join(versions), "commits": separator.join(commits)}
+
+
+def _about_process(name: str, replicas: Sequence[Told]) -> Finding:
+    answering = [each.said for each in replicas if each.said]
+    if not answering:
+        code = "process-down" if replicas else "process-missing"
+        step, hurt = next_steps.bring_back(name), impact.without_process(name)
+        return Finding(State.WRONG, code, {"process": name}, next=step, hurt=hurt)
+    newest = max(answering, key=lambda said: str(said["running_since"]))
+    values = {
+        "process": name,
+        "answering": len(answering),
+        "replicas": len(replicas),
+        **_joined(set(map(_release_of, answering)), "/"),
+    }
+    since = moment(str(newest["running_since"]))
+    more = {"version": _release_of(newest)[0], "commit": newest["commit"], "replicas": len(answering)}
+    if len(answering) < len(replicas):
+        return Finding(State.WRONG, "replica-down", values, since, next_steps.end_of(name), more=more)
+    return Finding(State.WELL, "replicas-run" if len(replicas) > 1 else "process-runs", values, since, more=more)
+
+
+def _about_stand_ins(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield a finding if the process `stand-ins` is down. On a local platform, it replaces the mail server and other
+    external servers. The other processes may not use it for minutes, so they would not notice that it is gone."""
+    if any(each.said for each in told) and process_status.are_stand_ins_gone():
+        yield Finding(State.WRONG, "stand-ins-down", next=next_steps.bring_back("stand-ins"))
+
+
+def _about_seals(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield one finding if the seal service refuses results, although each replica of `cases` reports them."""
+    seen = [each.said["refused_seals"] for each in told if each.said and each.said.get("refused_seals")]
+    if seen:
+        most = max(seen, key=lambda each: int(each["number"]))
+        values = {"number": most["number"], "reason": most["reason"]}
+        hurt = impact.without_part(dependency_health.SEALS)
+        since = datetime.fromisoformat(most["since"])
+        yield Finding(State.WRONG, "seals-refused", values, since, hurt=hurt, more={"is_theirs": True})
+
+
+def _about_calendar(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield a finding if the calendar of days off ends soon, or has ended. The next year's days off are announced in
+    November. Without them, time limits may end on a wrong day."""
+    entry = statusz.CALENDAR_KNOWN_UNTIL
+    known = [date.fromisoformat(each.said[entry]) for each in told if each.said and entry in each.said]
+    today = datetime.now(UTC).date()
+    if known and min(known) < today + expiries.SOON:
+        state = State.NOTE if min(known) >= today else State.WRONG
+        yield Finding(state, "calendar-ends", {"year": min(known).year + 1})
+
+
+def _about_proxies(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield one finding if most visitors come through a proxy that the gateway does not trust, although each replica of
+    the gateway reports it."""
+    seen = [each.said["unknown_proxy"] for each in told if each.said and each.said.get("unknown_proxy")]
+    if seen:
+        addresses = ", ".join(sorted({str(each["address"]) for each in seen}))
+        since = min(datetime.fromisoformat(each["since"]) for each in seen)
+        yield Finding(State.WRONG, "proxy-not-trusted", {"addresses": addresses}, since)
+
+
+# Findings about things that processes need
+
+
+def _about_part(part: str, seen: Sequence[Sight]) -> Finding:
+    fault = standing_fault(seen)
+    provider = part.removeprefix(dependency_health.provider(""))
+    values, name = {"part": part, "provider": provider, "name": part.partition(" ")[2]}, impact.name_of(part)
+    if fault is None:
+        last = max((each.at for each in seen), default=None)
+        if last is None:
+            return Finding(State.WELL, "part-unused", values, what=name)
+        return Finding(State.WELL, "part-works", values | {"ago": datetime.now(UTC) - last}, what=name)
+    by = sorted({each.process for each in seen if each.fault})
+    return Finding(
+        State.WRONG,
+        "part-fails",
+        values | {"fault": fault.fault, "reporters": ", ".join(by)},
+        fault.since,
+        _step_for(part, by[0]),
+        what=name,
+        says=(impact.fault_of(part, str(fault.fault)),),
+        hurt=impact.without_part(part),
+        more={"is_theirs": impact.is_theirs(part)},
+    )
+
+
+def _step_for(part: str, process: str) -> str:
+    if part in (dependency_health.BROKER, dependency_health.BROKER_MANAGEMENT, dependency_health.BROKER_RESOURCES):
+        return next_steps.look_at_server(dependency_health.BROKER)
+    if part == dependency_health.SCANNER:
+        return next_steps.look_at_server(part)
+    if part.startswith(dependency_health.register("")) and part != dependency_health.REGISTER_OF_PERSONS:
+        return f"onehall registry check {part.removeprefix(dependency_health.register(''))}"
+    if part.startswith(dependency_health.upstream("")):
+        return f"onehall upstream try {part.removeprefix(dependency_health.upstream(''))}"
+    if part.startswith(dependency_health.office("")):
+        return f"onehall upstream staff {part.removeprefix(dependency_health.office(''))}"
+    return next_steps.log_of(process)
+
+
+def _about_alerts() -> Iterator[Finding]:
+    """Yield a finding if no recipient is set for alerts. This can be checked only with Compose, which also gives the
+    settings of its Alertmanager to this command. Elsewhere, operators run their own Alertmanager."""
+    given = [os.environ.get(name) for name in ("ONEHALL_ALERTS_TO", "ONEHALL_ALERTS_URL")]
+    if None not in given and not any(given):
+        yield Finding(State.WRONG, "alerts-untold")
+
+
+def _about_disk(told: object) -> Iterator[Finding]:
+    """Yield the finding about the disk. On other platforms than a local one, this command may run on any machine, so
+    the processes say how full their disks are."""
+    if os.environ["ONEHALL_ENVIRONMENT"] != "local":
+        yield from _about_disks_of(told if isinstance(told, list) else [])
+        return
+    free = shutil.disk_usage(state_folder()).free
+    values = {"free_gb": free / 1e9, "folder": str(state_folder())}
+    if free < LEAST_FREE_BYTES:
+        yield Finding(State.WRONG, "disk-full", values, next=f"du -xh --max-depth=2 {state_folder()} | sort -h | tail")
+    else:
+        yield Finding(State.WELL, "disk-free", values)
+
+
+def _about_disks_of(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield one finding, about the fullest disk. A process of an earlier release does not tell of its disk."""
+    said = [(each.name, (each.said or {}).get(statusz.DISK_FREE)) for each in told]
+    disks = [(name, disk_space.Free(free["size"], free["ratio"])) for name, free in said if free]
+    if not disks:
+        return
+    name, free = min(disks, key=lambda each: (each[1].size >= LEAST_FREE_BYTES, each[1].ratio))
+    values = {"free_gb": free.size / 1e9, "free_ratio": free.ratio, "process": name}
+    says = ("disk.of-process",)
+    if free.size < LEAST_FREE_BYTES:
+        yield Finding(State.WRONG, "disk-full", values, next="df -h", says=says)
+    elif free.ratio < disk_space.FILLING:
+        yield Finding(State.NOTE, "disk-filling", values, next="df -h", says=says)
+    else:
+        yield Finding(State.WELL, "disk-free", values, says=says)

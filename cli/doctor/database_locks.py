@@ -1,0 +1,92 @@
+"""Finds what `onehall doctor` says about locks that hold up the services in their databases. Somebody who works in a
+database by hand and does not end the transaction can stop every filing."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from sqlalchemy import text
+
+from chassis.config import settings
+from chassis.db.database import Database, Session
+from cli.common import next_steps, parallel
+from cli.common.findings import Finding
+from cli.common.output import State
+from contracts import topology
+
+LASTS_SECONDS = 1.0
+"""A lock that is still there after this time counts as a fault. Our own transactions are shorter."""
+
+# `pg_blocking_pids` also names sessions that wait themselves, so only those are selected that wait for nobody. The text
+# of a query is never read, because it may have personal data. PostgreSQL tells when a transaction has begun only to its
+# own role and to monitors. Others see since when somebody waits for it.
+_HOLDERS = text(
+    """
+    WITH here AS (
+        SELECT pid, usename, application_name, client_addr, xact_start FROM pg_stat_activity
+        WHERE datname = current_database() AND pid <> pg_backend_pid()
+    ), waiting AS (
+        SELECT pid, waitstart, unnest(pg_blocking_pids(pid)) AS holder FROM pg_locks
+        WHERE NOT granted AND pid IN (SELECT pid FROM here)
+    ), tables AS (
+        SELECT DISTINCT pid, relname FROM pg_locks JOIN pg_class ON pg_class.oid = relation
+        WHERE granted AND locktype = 'relation' AND relkind IN ('r', 'p') AND relnamespace = 'public'::regnamespace
+            AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+            AND mode IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
+    )
+    SELECT here.pid, usename AS role, application_name AS program, host(client_addr) AS address,
+        coalesce(xact_start, (SELECT min(waitstart) FROM waiting WHERE holder = here.pid)) AS since,
+        (SELECT count(DISTINCT pid) FROM waiting WHERE holder = here.pid) AS waiting,
+        (SELECT string_agg(relname, ', ' ORDER BY relname) FROM tables WHERE tables.pid = here.pid) AS tables
+    FROM here
+    WHERE pid NOT IN (SELECT pid FROM waiting)
+        AND (pid IN (SELECT holder FROM waiting) OR pid IN (SELECT pid FROM tables))
+    ORDER BY since NULLS LAST, here.pid
+    """
+)
+
+
+def find() -> list[Finding]:
+    """Return a finding for each session that holds up others. Databases that do not answer are left out, because there
+    is a finding about them already."""
+    named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
+    looks = parallel.look({name: partial(_look_at, name) for name in named}, parallel.LIMIT_SECONDS - 1)
+    return [finding for found in looks.values() if not isinstance(found, Exception) for finding in found]
+
+
+def _look_at(service: str) -> list[Finding]:
+    database = Database(settings.database_url(service), pool_size=1)
+    with database.transaction() as session:
+        before = {holder.pid for holder in _holders(session)}
+    if not before:
+        return []
+    time.sleep(LASTS_SECONDS)
+    with database.transaction() as session:
+        return [_about(service, holder) for holder in _holders(session) if holder.pid in before]
+
+
+def _holders(session: Session) -> Sequence[Any]:
+    return session.execute(_HOLDERS).all()
+
+
+def _about(service: str, holder: Any) -> Finding:
+    values = {
+        "service": service,
+        "pid": holder.pid,
+        "role": holder.role,
+        "program": holder.program,
+        "address": holder.address,
+        "tables": holder.tables,
+        "waiting": holder.waiting,
+    }
+    says = ["database-locked.waiting" if holder.waiting else "database-locked.nobody-waits", "database-locked.holder"]
+    says += ["database-locked.address"] if holder.address else []
+    says += ["database-locked.tables"] if holder.tables else []
+    # PostgreSQL lets a role end only its own sessions. Its background workers have no role
+    says += ["database-locked.who-may"] if holder.role else []
+    step = next_steps.execute(service, f"SELECT pg_terminate_backend({holder.pid})", holder.role or "postgres")
+    return Finding(State.WRONG, "database-locked", values, holder.since, step, says=tuple(says))

@@ -1,0 +1,108 @@
+"""Finds what `onehall doctor` says about things that end within 30 days or have just ended: clients, agreements,
+certificates and signing keys."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.net import tls_expiry
+from cli.common import parallel
+from cli.common.findings import Finding
+from cli.common.output import State
+from cli.common.platform import cases_database, identity_database
+from services.identity.oauth import keys
+from services.identity.settings import IdentitySettings
+
+SOON = timedelta(days=30)
+JUST_NOW = timedelta(days=7)
+"""How long something is still listed after its end, because the end may be the cause of a problem."""
+
+_CLIENTS = text(
+    "SELECT id, ends_at FROM clients WHERE NOT is_disabled AND ends_at BETWEEN :since AND :until ORDER BY ends_at, id"
+)
+_AGREEMENTS = text(
+    """
+    SELECT grantee || '/' || reference AS name, ends_at, 'agreement' AS kind FROM agreements
+    WHERE ended_at IS NULL AND ends_at BETWEEN :since AND :until
+    UNION ALL SELECT source || '/' || reference, ends_at, 'source' FROM source_agreements
+    WHERE ended_at IS NULL AND ends_at BETWEEN :since AND :until ORDER BY ends_at, kind, name
+    """
+)
+
+
+def find(seconds: float = parallel.LIMIT_SECONDS - 1) -> list[Finding]:
+    looks = {"clients": _in_identity, "agreements": _in_cases, "certificates": _of_servers}
+    endings = []
+    for what, found in parallel.look(looks, seconds).items():
+        if isinstance(found, Exception):
+            endings.append(Finding(State.UNSEEN, f"{what}-unseen"))
+        else:
+            endings += found or [Finding(State.WELL, f"{what}-last", {"days": SOON.days})]
+    return endings
+
+
+def _in_identity() -> list[Finding]:
+    now = datetime.now(UTC)
+    with identity_database().transaction() as session:
+        clients = [
+            _ending("client", id_, ends_at, now, f"onehall client enable {id_} --until DAY")
+            for id_, ends_at in session.execute(_CLIENTS, _window(now))
+        ]
+        return [*clients, *_late_keys(session, now)]
+
+
+def _late_keys(session: Session, now: datetime) -> Iterator[Finding]:
+    """Yield a finding for each signing key that should have been replaced before now. `identity` replaces these keys by
+    itself, so they have no fixed end."""
+    default = IdentitySettings.model_fields["signing_key_days"].default
+    longest = timedelta(days=int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default))
+    stored = keys.list_keys(session)
+    for alg in sorted({key.alg for key in stored}):
+        age = now - max(key.current_from for key in stored if key.alg == alg)
+        if age > longest + timedelta(days=1):
+            values = {"alg": alg, "days": age.days, "longest_days": longest.days}
+            yield Finding(State.NOTE, "signing-key-late", values, next="onehall key rotate")
+
+
+def _in_cases() -> list[Finding]:
+    now = datetime.now(UTC)
+    with cases_database().transaction() as session:
+        found = session.execute(_AGREEMENTS, _window(now)).all()
+    return [_ending("agreement", row.name, row.ends_at, now, _extend(row.kind, row.name)) for row in found]
+
+
+def _extend(kind: str, name: str) -> str:
+    party, _, reference = name.partition("/")
+    return f'onehall {kind} extend {party} --reference "{reference}" --until DAY'
+
+
+def _of_servers() -> list[Finding]:
+    """Return a finding for each certificate that ends soon, or has ended. These are the certificates that the
+    platform's gateway and the broker show to programs that connect."""
+    now = datetime.now(UTC)
+    found = []
+    shown = (os.environ.get(name, "") for name in ("ONEHALL_BASE_URL", "AMQP_URI", "ONEHALL_DEPARTMENTS_BROKER_URL"))
+    for name, (host, port) in tls_expiry.named_in(shown).items():
+        ends_at = tls_expiry.end_of(host, port)
+        if ends_at < now + SOON:
+            found.append(_ending("certificate", name, ends_at, now, None))
+    return found
+
+
+def _window(now: datetime) -> dict[str, datetime]:
+    return {"since": now - JUST_NOW, "until": now + SOON}
+
+
+def _ending(kind: str, name: str, ends_at: datetime, now: datetime, step: str | None) -> Finding:
+    """Return a finding about something that ends soon, or has ended. `kind` is `client`, `agreement` or
+    `certificate`."""
+    if ends_at > now:
+        values = {"name": name, "left": ends_at - now, "ends_at": ends_at}
+        return Finding(State.NOTE, f"{kind}-ends", values, next=step)
+    state = State.WRONG if kind == "certificate" else State.NOTE
+    return Finding(state, f"{kind}-ended", {"name": name}, ends_at, step)

@@ -1,0 +1,55 @@
+"""Finds what `onehall doctor` says about external logins, besides what the processes report."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+from chassis.observability import dependency_health
+from cli.common.findings import Finding
+from cli.common.output import State
+from cli.common.platform import identity_database
+from cli.doctor.dependency_reports import Sight
+from services.identity.staff import office_store
+from services.identity.upstreams import store
+
+
+@dataclass(frozen=True, slots=True)
+class Logins:
+    """The external logins that exist, with the time at which each was added, and the doubts about their staff."""
+
+    added_at: Mapping[str, datetime]
+    doubts: list[office_store.Doubts]
+
+    def without_removed(self, seen: Mapping[str, list[Sight]]) -> dict[str, list[Sight]]:
+        """Drop the reports about logins that were removed, also if another one has the name now. A process remembers
+        its last request until it stops."""
+        kinds = (dependency_health.upstream, dependency_health.office)
+        current = {
+            part: reports for part, reports in seen.items() if not part.startswith(tuple(of("") for of in kinds))
+        }
+        for name, added_at in self.added_at.items():
+            for part in (of(name) for of in kinds):
+                if reports := [each for each in seen.get(part, ()) if each.at >= added_at]:
+                    current[part] = reports
+        return current
+
+    def findings(self) -> list[Finding]:
+        found = []
+        for each in self.doubts:
+            name, step = {"upstream": each.upstream}, f"onehall upstream staff {each.upstream}"
+            if each.without_token:
+                found.append(
+                    Finding(State.WRONG, "staff-without-token", name | {"count": each.without_token}, next=step)
+                )
+            if each.failing:
+                found.append(Finding(State.WRONG, "staff-check-fails", name | {"count": each.failing}, next=step))
+            if each.paused:
+                found.append(Finding(State.NOTE, "staff-paused", name | {"count": each.paused}, next=step))
+        return found
+
+
+def read() -> Logins:
+    with identity_database().transaction() as session:
+        return Logins({row.name: row.added_at for row in store.list_all(session)}, office_store.count_doubts(session))

@@ -1,0 +1,153 @@
+"""Finds weaknesses in the security of a running platform, for `onehall doctor --hardening`."""
+
+from __future__ import annotations
+
+import os
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from functools import partial
+from urllib.parse import unquote, urlsplit
+
+import httpx2
+from sqlalchemy import text
+
+from chassis.config import hardening_checks, settings
+from chassis.db.database import Database
+from chassis.net.ca_bundle import authorities_for
+from chassis.observability import statusz
+from cli.common import parallel, process_status
+from cli.common.findings import Finding
+from cli.common.output import State
+from cli.common.process_status import Told, Unfound
+from cli.doctor import network_policies
+from contracts import topology
+
+_THIS = "onehall"
+_SECONDS = 4.0
+_NOTHING_FOUND = {"repeated": "weak.none-within", "plain": "weak.none-between"}
+"""The texts for rules that never see everything."""
+
+_RIGHTS = text(
+    """
+    SELECT
+        (
+            SELECT rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls
+            FROM pg_roles WHERE rolname = current_user
+        ),
+        ARRAY(
+            SELECT datname FROM pg_database
+            WHERE datname = ANY (CAST(:others AS name[])) AND has_database_privilege(datname, 'CONNECT')
+            ORDER BY 1
+        ),
+        -- also through other roles, and those whose rights it gets only with SET ROLE
+        ARRAY(
+            SELECT rolname FROM pg_roles
+            WHERE pg_has_role(oid, 'MEMBER') AND rolname NOT IN (current_user, 'pg_database_owner')
+            ORDER BY 1
+        )
+    """
+)
+
+
+def find(network: bytes | None = None) -> list[Finding]:
+    """Return a finding for each thing that was checked. `network` has the network policies of Kubernetes as YAML."""
+    told: list[Told] = []
+    found = [] if network is None else [network_policies.judge(network)]
+    try:
+        told = process_status.ask_all()
+    except Unfound as unfound:
+        found.append(Finding(State.UNSEEN, unfound.args[0]))
+    found += [*_about_settings(told), *_about_broker(told), *_about_roles(), *_about_ports()]
+    # a process of an earlier release does not judge its settings
+    if silent := sorted({each.process for each in told if hardening_checks.ENTRY not in (each.said or {})}):
+        found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
+    if network is None and "KUBERNETES_SERVICE_HOST" in os.environ:
+        found.append(Finding(State.NOTE, "weak-policies", next=network_policies.COMMAND))
+    return found
+
+
+def _about_settings(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield a finding for each rule about safe settings. The settings of this command are checked, too, because it sees
+    more secrets together than any process does."""
+    names: defaultdict[str, set[str]] = defaultdict(set)
+    where: defaultdict[str, set[str]] = defaultdict(set)
+    weak = [(each.process, (each.said or {}).get(hardening_checks.ENTRY, {})) for each in told]
+    for process, broken in [*weak, (_THIS, hardening_checks.judge(os.environ))]:
+        for rule, found in broken.items():
+            names[rule] |= set(found)
+            where[rule].add(process)
+    skipped = hardening_checks.skipped(os.environ)
+    for rule in hardening_checks.RULES:
+        if names[rule]:
+            values = {"settings": ", ".join(sorted(names[rule])), "processes": ", ".join(sorted(where[rule]))}
+            yield Finding(State.NOTE if rule == "left" else State.WRONG, f"weak-{rule}", values, hurt=f"weak.{rule}")
+        elif rule in skipped:
+            yield Finding(State.NOTE, f"weak-{rule}", {"is_checked": False}, says=(f"weak-skipped.{rule}",))
+        else:
+            yield Finding(State.WELL, f"weak-{rule}", says=(_NOTHING_FOUND.get(rule, "weak.none"),))
+
+
+def _about_broker(told: Iterable[Told]) -> Iterator[Finding]:
+    """Yield a finding for each of our accounts at the broker that may do more than it needs, or one about all."""
+    accounts: defaultdict[str, set[str]] = defaultdict(set)
+    for each in told:
+        for account, rights in (each.said or {}).get(hardening_checks.BROKER_RIGHTS, {}).items():
+            accounts[account] |= set(rights)
+    if not accounts:
+        yield Finding(State.NOTE, "broker-rights-unseen")
+    elif not any(accounts.values()):
+        yield Finding(State.WELL, "broker-rights-well", {"number": len(accounts)})
+    for account, rights in sorted(accounts.items()):
+        if rights:
+            yield Finding(State.WRONG, "broker-rights-wide", {"account": account, "rights": ", ".join(sorted(rights))})
+
+
+def _about_roles() -> Iterator[Finding]:
+    """Yield a finding for each service's role in PostgreSQL: it needs its own database, and nothing else."""
+    urls = {name: os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL") for name in topology.SERVICES}
+    databases = {name: unquote(urlsplit(url).path.removeprefix("/")) for name, url in urls.items() if url}
+    looks = {name: partial(_rights, name, sorted({*databases.values()} - {own})) for name, own in databases.items()}
+    for service in (name for name, url in urls.items() if not url):
+        yield Finding(
+            State.NOTE, "role-skipped", {"service": service, "setting": f"ONEHALL_{service.upper()}_DATABASE_URL"}
+        )
+    for service, found in parallel.look(looks).items():
+        if isinstance(found, Exception):
+            yield Finding(State.UNSEEN, "role-unseen", {"service": service}, next="onehall doctor")
+            continue
+        administers, others, roles = found
+        if administers:
+            yield Finding(State.WRONG, "role-administers", {"service": service})
+        elif roles:
+            yield Finding(State.WRONG, "role-member", {"service": service, "roles": ", ".join(roles)})
+        elif others:
+            yield Finding(State.WRONG, "role-reads-others", {"service": service, "others": ", ".join(others)})
+        else:
+            yield Finding(State.WELL, "role-well", {"service": service})
+
+
+def _rights(service: str, others: list[str]) -> tuple[bool, list[str], list[str]]:
+    with Database(settings.database_url(service), pool_size=1).transaction() as session:
+        administers, open_to, roles = session.execute(_RIGHTS, {"others": others}).one()
+    return bool(administers), list(open_to), list(roles)
+
+
+def _about_ports() -> Iterator[Finding]:
+    """Yield a finding about the public address: it must not lead to the pages that processes have for operators."""
+    if os.environ.get("ONEHALL_ENVIRONMENT") != "production":
+        yield Finding(State.NOTE, "ports-skipped")
+        return
+    base = os.environ.get("ONEHALL_BASE_URL", "")
+    try:
+        answers = {path: _status(base + path) for path in (statusz.PATH, "/metrics")}
+    except httpx2.HTTPError:
+        yield Finding(State.NOTE, "ports-unseen", {"address": base}, next=f"curl -i {base}/metrics")
+        return
+    if open_ := [path for path, status in answers.items() if status == httpx2.codes.OK]:
+        yield Finding(State.WRONG, "ports-open", {"address": base, "paths": ", ".join(open_)})
+    else:
+        yield Finding(State.WELL, "ports-closed", {"address": base})
+
+
+def _status(url: str) -> int:
+    return httpx2.get(url, timeout=_SECONDS, trust_env=False, verify=authorities_for(url)).status_code

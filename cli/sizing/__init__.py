@@ -1,0 +1,1 @@
+"""`onehall size`: capacity planning."""

@@ -1,0 +1,59 @@
+"""Prints what people read while a local platform starts and stops."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from cli.common.i18n import say
+
+Tell = Callable[[str], None]
+
+
+class Failure(Exception):
+    """Something went wrong that a person has to put right. The text is one line that says what to do.
+
+    It has placeholders in braces for the `values`, so that `in_words` can look up its translation before they are
+    filled in.
+    """
+
+    def __init__(self, text: str, **values: object) -> None:
+        super().__init__(text)
+        self._text, self._values = text, values
+
+    def __str__(self) -> str:
+        # always English, because set-up prints it before the package is installed that reads translations
+        return self._text.format(**self._values)
+
+    def in_words(self) -> str:
+        """Return the text in the language of the environment."""
+        return say(self._text).format(**self._values)
+
+
+class Stopwatch:
+    """Measures the phases of a start, and prints each with the seconds that it took."""
+
+    def __init__(self, tell: Tell) -> None:
+        self._tell = tell
+        self.seconds: dict[str, float] = {}
+
+    @contextmanager
+    def phase(self, name: str) -> Iterator[None]:
+        begun = time.monotonic()
+        yield
+        self.seconds[name] = time.monotonic() - begun
+        self._tell(f"[{self.seconds[name]:5.1f} s] {say(name)}")
+
+
+def silent(_line: str) -> None:
+    """Print nothing. Callers who do not want any output pass this function instead of one that prints."""
+
+
+def wait_until(condition: Callable[[], bool], seconds: float, otherwise: Failure) -> None:
+    """Wait until `condition` returns true. If this takes longer than `seconds`, raise `otherwise`."""
+    end = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > end:
+            raise otherwise
+        time.sleep(0.05)

@@ -1,0 +1,39 @@
+"""Reports processes that keep ending while `make run` uses the terminal. It prints nothing else."""
+
+from __future__ import annotations
+
+import time
+from contextlib import suppress
+
+from supervisor.states import ProcessStates
+
+from cli.common.i18n import say
+from onehall.local.console import Failure
+from onehall.local.platform import Platform
+
+BETWEEN_LOOKS = 2.0
+"""How many seconds pass between two checks of the processes."""
+
+DOWN = (ProcessStates.BACKOFF, ProcessStates.FATAL, ProcessStates.EXITED)
+
+
+def watch(platform: Platform) -> None:
+    """Print a line when a process has ended, and another one when it runs again. Return when somebody stops the
+    platform from another terminal, for example with `make down`."""
+    told: set[str] = set()
+    while platform.is_running():
+        with suppress(Failure):  # it is just being stopped
+            told = _tell_changes(platform, told)
+        time.sleep(BETWEEN_LOOKS)
+    platform.tell(say("another command has stopped the platform"))
+
+
+def _tell_changes(platform: Platform, told: set[str]) -> set[str]:
+    down = {name for name, info in platform.states().items() if info["state"] in DOWN}
+    for name in sorted(down - told):
+        platform.tell(
+            say("{name} keeps stopping; read {log}").format(name=name, log=platform.state.log / f"{name}.log")
+        )
+    for name in sorted(told - down):
+        platform.tell(say("{name} is running again").format(name=name))
+    return down

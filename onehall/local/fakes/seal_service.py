@@ -1,0 +1,109 @@
+"""The seal service of a local platform. It takes the place of the city's, and really seals: documents are signed with
+the certificate of an authority that is made at the first seal (`seal_authority`).
+
+`gateway.official_seals.http_service` describes the interface. `SealService.mood` lets a test choose how it behaves.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import threading
+from dataclasses import dataclass, field
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any, Final
+
+SECRET: Final = "onehall-demo-seals"  # noqa: S105 (known to all, and good here only)
+REFUSAL: Final = "the certificate of this seal has expired"
+_MAX_BODY: Final = 40 * 1024 * 1024
+
+Answer = tuple[int, str, bytes]
+"""A status, a media type and a body."""
+
+
+@dataclass
+class SealService:
+    """Seals documents, and remembers them by the key of the request. `folder` is where the authority is.
+
+    `mood` is empty, or `busy`, `refuses`, `needs-time` (it returns an identifier first), `forgets` (it seals the same
+    document anew), `mixes-up` (it returns another document) or `makes-ofd`.
+    """
+
+    folder: Path
+    mood: str = ""
+    sealed: dict[str, bytes] = field(default_factory=dict)
+    withdrawn: dict[str, str] = field(default_factory=dict)
+    _turn: threading.Lock = field(default_factory=threading.Lock)
+
+    def answer(self, path: str, authorization: str, key: str, body: bytes) -> Answer:
+        if authorization != f"Bearer {SECRET}":
+            return _said(401, {"error": "invalid_token"})
+        if self.mood == "busy":
+            return _said(503, {"error": "unavailable"})
+        match path.strip("/").split("/"):
+            case ["v1", "seals"]:
+                return self._seal(key, json.loads(body))
+            case ["v1", "seals", identifier, "withdrawal"]:
+                return self._withdraw(identifier.removeprefix("seal-"), json.loads(body)["reason"])
+        return _said(404, {"error": "not_found"})
+
+    def _seal(self, key: str, asked: dict[str, Any]) -> Answer:
+        if self.mood == "refuses":
+            return _said(422, {"reason": REFUSAL})
+        if self.mood == "makes-ofd":
+            return 200, "application/ofd", b"PK\x03\x04" + key.encode()
+        with self._turn:
+            is_known = key in self.sealed
+            if not is_known or self.mood == "forgets":
+                self.sealed[key] = self._sealed(asked)
+        if self.mood == "needs-time" and not is_known:
+            return _said(202, {"identifier": f"seal-{key}"})
+        return 200, "application/pdf", self.sealed[key]
+
+    def _sealed(self, asked: dict[str, Any]) -> bytes:
+        # loaded only when something is sealed
+        from onehall.local.fakes import certificate_authority
+        from onehall.local.fakes.pdf_signing import seal
+
+        certificate_authority.create(self.folder)
+        place, pdf = asked["place"], base64.b64decode(asked["pdf"])
+        if self.mood == "mixes-up":
+            pdf = pdf.replace(b"%PDF-1.7", b"%PDF-1.6")
+        box = (place["left"], place["bottom"], place["right"], place["top"])
+        return seal(pdf, place["page"], box, asked["data"]["issuer"]["name"], self.folder)
+
+    def _withdraw(self, key: str, reason: str) -> Answer:
+        if key not in self.sealed:
+            return _said(404, {"result": "not-found"})
+        self.withdrawn[key] = reason
+        return 204, "", b""
+
+
+def _said(status: int, content: dict[str, str]) -> Answer:
+    return status, "application/json", json.dumps(content).encode()
+
+
+def make_server(host: str, port: int, service: SealService) -> ThreadingHTTPServer:
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            size = self.headers.get("Content-Length", "")
+            if not size.isdecimal() or int(size) > _MAX_BODY:
+                self._send(*_said(413, {"error": "too_large"}))
+                return
+            body = self.rfile.read(int(size))
+            key = self.headers.get("Idempotency-Key", "")
+            self._send(*service.answer(self.path, self.headers.get("Authorization", ""), key, body))
+
+        def _send(self, status: int, media_type: str, body: bytes) -> None:
+            self.send_response(status)
+            for name, value in (("Content-Type", media_type), ("Content-Length", str(len(body)))):
+                if value:
+                    self.send_header(name, value)
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
+            """Log nothing: only the documents would be of interest, and they contain personal data."""
+
+    return ThreadingHTTPServer((host, port), Handler)
