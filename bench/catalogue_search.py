@@ -15,10 +15,12 @@ import httpx2
 
 from chassis.db.database import Database
 from onehall.local.platform import Platform
-from services.cases.catalogue import files, importing, listing, papers, proofs, publishing
+from services.cases.catalogue import document_kinds, listing, publishing, yaml_loader
+from services.cases.catalogue.chinese_scripts import to_pinyin, to_traditional
+from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
-from services.cases.catalogue.proofs import ProofGraph
-from services.cases.catalogue.script import to_pinyin, to_traditional
+from services.cases.catalogue.validation import proofs
+from services.cases.catalogue.validation.proofs import ProofGraph
 from tests.official_lists import as_csv, rows
 from tests.processes import wait_until
 from tests.proof_graphs import crossed, ring
@@ -31,7 +33,7 @@ PROOFS = 10_000
 
 def measure_search() -> tuple[float, int]:
     """Return how long `cases` works on one search (95th percentile in milliseconds), and how many items there are."""
-    catalogue = Catalogue([*files.shipped().all(), *(ServiceItem(each | {"version": 1}) for each in _imported())])
+    catalogue = Catalogue([*yaml_loader.shipped().all(), *(ServiceItem(each | {"version": 1}) for each in _imported())])
     _ = catalogue.index
     spent = []
     for q in _queries():
@@ -75,7 +77,7 @@ def measure_proofs() -> tuple[float, float]:
 
 def _check(items: list[dict[str, Any]], circles: int) -> float:
     begin = time.perf_counter()
-    found = len(list(proofs.faults_of(ProofGraph.of(items, papers.papers_of(items)))))
+    found = len(list(proofs.faults_of(ProofGraph.of(items, document_kinds.papers_of(items)))))
     spent = time.perf_counter() - begin
     if found != circles:
         raise RuntimeError(f"{found} circles were found where {circles} are")
@@ -84,8 +86,8 @@ def _check(items: list[dict[str, Any]], circles: int) -> float:
 
 def _imported() -> list[dict[str, Any]]:
     content = REAL_LIST.read_bytes() if REAL_LIST.is_file() else as_csv(rows(MADE))
-    return importing.read_list(
-        content, {str(each.description.get("official_code")) for each in files.shipped().all()}
+    return item_lists.read_list(
+        content, {str(each.description.get("official_code")) for each in yaml_loader.shipped().all()}
     ).items
 
 

@@ -16,7 +16,7 @@ from bench.support.filings import measure_echo, prepare
 from bench.support.http_load import LONGEST_ANSWER, Connection, Request
 from cli.demo.stories import ITEM, PASSWORD
 from onehall.local.platform import Platform
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 
 WHO = "citizen2"
 """The citizen who gets the thousand cases. Other measurements file nothing for this citizen."""

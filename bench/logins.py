@@ -17,7 +17,7 @@ from bench.support.http_load import FORM, Connection, Request
 from cli.demo.oidc_client import authorize
 from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
-from services.identity import passwords
+from services.identity import password_hashing
 from tests.people import APP
 
 CONNECTIONS = 16
@@ -41,7 +41,7 @@ def measure_hash() -> float:
     took = []
     for _ in range(HASHES):
         started = time.process_time()
-        passwords.hash_password(PASSWORD)
+        password_hashing.hash_password(PASSWORD)
         took.append(time.process_time() - started)
     return 1000 * min(took)
 

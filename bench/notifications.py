@@ -23,13 +23,13 @@ from bench.support.filings import measure_echo, prepare
 from chassis.db.database import Database
 from contracts.actors import Actor
 from onehall.local.platform import Platform
-from services.identity.codes.commands import issue_code
-from services.identity.codes.domain import Recipient
 from services.identity.keys import Keys
+from services.identity.otp.commands import issue_code
+from services.identity.otp.domain import Recipient
 from services.identity.transaction import Call, Configuration
 from services.notify.channels.base import Message
-from services.notify.channels.mail_bytes import compose
-from services.notify.wording import Text
+from services.notify.channels.mail_mime import compose
+from services.notify.rendering import Text
 from tests.people import People
 from tests.processes import wait_until
 

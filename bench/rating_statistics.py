@@ -23,8 +23,8 @@ from chassis.migrate import migrate
 from contracts.actors import Actor
 from onehall.local import database
 from onehall.local.platform import Platform
-from services.rating.encounters import closings
-from services.rating.figures import counting, queries
+from services.rating.encounters import closed_cases
+from services.rating.statistics import counters, queries
 from tests.rating_transactions import rating_transaction
 
 FEW, MANY = 1_000, 1_000_000
@@ -72,13 +72,13 @@ def _filled(platform: Platform, name: str, count: int) -> Database:
         session.execute(_FILL, {"count": count})
         changes = [
             (
-                counting.Place(row.month, row.department, row.region, row.item, channel=row.channel),
-                counting.SCORES[row.score - 1],
+                counters.Place(row.month, row.department, row.region, row.item, channel=row.channel),
+                counters.SCORES[row.score - 1],
                 row.number,
             )
             for row in session.execute(_SUMS)
         ]
-        counting.count(session, changes)
+        counters.count(session, changes)
     # otherwise the server would do both during the measurement
     _tell(psycopg2.connect(url), "VACUUM ANALYZE")
     _tell(database.connect(port, platform.secret["database"]), "CHECKPOINT")
@@ -118,4 +118,4 @@ def _rate(session: Session) -> object:
         "applicant": citizen.subject,
         "status": "closed",
     }
-    return closings.rate_case(rating_transaction(session, citizen), case, 5, None)
+    return closed_cases.rate_case(rating_transaction(session, citizen), case, 5, None)

@@ -9,9 +9,9 @@ from typing import Any
 from chassis.db.database import Database
 from services.notify import store
 from services.notify.channels.base import Provider
-from services.notify.codes import Code
-from services.notify.sender.contents import Codes
-from services.notify.sender.sending import DeliverySender
+from services.notify.otp_client import Code
+from services.notify.sender.content_lookup import Codes
+from services.notify.sender.worker import DeliverySender
 from tests.post_office import Office
 
 

@@ -9,8 +9,8 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import EVENT_OF_TYPE
 from services.rating.encounters import commands, queries
-from services.rating.encounters.closings import invite_to_rate, wait_for_decision
-from services.rating.encounters.marks import Origin
+from services.rating.encounters.closed_cases import invite_to_rate, wait_for_decision
+from services.rating.encounters.coercion_flags import Origin
 from tests.rating_transactions import rating_transaction
 
 MORNING = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

@@ -16,11 +16,11 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from contracts.actors import Actor
 from services.identity import demo
+from services.identity.account_creation import register_account
 from services.identity.assurance import CHECKED
 from services.identity.identifiers import store as identifiers
 from services.identity.identifiers.domain import Particulars
 from services.identity.keys import Keys
-from services.identity.registering import register_account
 from services.identity.transaction import Call, Configuration, Transaction
 
 CITIZENS = {account.username: account for account in demo.ACCOUNTS if not account.roles}

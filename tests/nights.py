@@ -15,8 +15,8 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.db.scheduled_events import Due
 from onehall.local.platform import Platform
-from services.rating import nights
-from services.rating.figures.counting import FACTS, Place
+from services.rating import nightly_jobs
+from services.rating.statistics.counters import FACTS, Place
 from tests.encounters import MORNING, Case
 from tests.processes import wait_until
 from tests.rating_transactions import rating_transaction
@@ -42,7 +42,7 @@ def pass_night(database: Database, now: datetime, asked: str = "", **settings: A
     data = {"asked": asked or f"{now:%Y-%m}", "counted": _counted.get(test, "-infinity"), "is_detached": False}
     while "is_detached" in data:
         with database.transaction() as session:
-            nights.work(rating_transaction(session, now=now, **settings), Due("", now, data))
+            nightly_jobs.work(rating_transaction(session, now=now, **settings), Due("", now, data))
             data = json.loads(session.execute(text("SELECT data FROM schedule WHERE name = 'night'")).scalar_one())
     _counted[test] = data["counted"]
 

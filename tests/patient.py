@@ -5,10 +5,10 @@ import runpy
 import sys
 
 from gateway.auth import external_login_client
-from services.identity.persons import registry
-from services.identity.upstreams import asking
+from services.identity.persons import registry_client
+from services.identity.upstreams import http_client
 
-_TIMEOUTS = ((external_login_client, "SECONDS"), (asking, "SECONDS"), (registry, "_SECONDS"))
+_TIMEOUTS = ((external_login_client, "SECONDS"), (http_client, "SECONDS"), (registry_client, "_SECONDS"))
 
 if __name__ == "__main__":
     for module, name in _TIMEOUTS:

@@ -14,15 +14,15 @@ from sqlalchemy import select, text
 
 from chassis.db.database import Database, Session
 from services.notify import store
-from services.notify.api import ApiUnavailable
+from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings
-from services.notify.choices import commands as choices
-from services.notify.directory import Contact
+from services.notify.directory_client import Contact
+from services.notify.preferences import commands as choices
+from services.notify.rendering import Standing
 from services.notify.sender import store as deliveries
-from services.notify.sender.contents import Contents
-from services.notify.sender.sending import DeliverySender
-from services.notify.wording import Standing
+from services.notify.sender.content_lookup import Contents
+from services.notify.sender.worker import DeliverySender
 from tests.smtp import Controller
 
 

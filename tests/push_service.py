@@ -25,7 +25,7 @@ from joserfc import jwt
 from joserfc.errors import JoseError
 from joserfc.jwk import ECKey
 
-from services.notify.channels.push_request import new_key, public_key_of
+from services.notify.channels.web_push_request import new_key, public_key_of
 from tests.endpoints import Answer, Endpoint, Received
 
 PRIVATE_KEY = new_key()

@@ -1,5 +1,5 @@
 -- Counts what went wrong with the cases of a department, from nothing but their histories and files. It shares no code
--- with `services/cases/mending`, which counts the same in another way, so that a fault of one shows in the other.
+-- with `services/cases/reports/findings`, which counts the same in another way, so that a fault of one shows in the other.
 --
 -- %(items)s are the descriptions of the service items, and %(off)s the days off. The result has the name of each finding
 -- (`found`) with its number of cases, and their numbers.

@@ -1,7 +1,7 @@
 """The keys with which a service encrypts data, for tests that call its functions without the service. They decrypt
 nothing elsewhere."""
 
-from services.cases.seals import seals_of
+from services.cases.encryption import seals_of
 
 KEY = "A" * 43
 SEALS = seals_of(KEY)

@@ -17,7 +17,7 @@ from pydantic import SecretStr
 
 from services.notify.channels.base import Receipt
 from services.notify.channels.smpp import Smpp, SmppSettings
-from services.notify.channels.sms_parts import UCS2
+from services.notify.channels.sms_segments import UCS2
 from tests.processes import wait_until
 from tests.streams import close
 

@@ -13,19 +13,19 @@ from sqlalchemy import text
 from chassis.db import scheduled_events
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.notify import receipts, store
+from services.notify import delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter
-from services.notify.choices import commands as choices
-from services.notify.choices import digests
-from services.notify.choices.topics import DIGEST
 from services.notify.deliveries import NEWS
-from services.notify.directory import Contact
+from services.notify.directory_client import Contact
 from services.notify.domain import LETTER, MAIL, NEWS_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
-from services.notify.sender.contents import News
+from services.notify.preferences import commands as choices
+from services.notify.preferences import digests
+from services.notify.preferences.topics import DIGEST
+from services.notify.rendering import Standing
+from services.notify.sender.content_lookup import News
 from services.notify.sender.digests import Digests
-from services.notify.wording import Standing
 from tests.post_office import Office
 
 OFFICER = Actor("an-officer", "web", roles=("officer",), department="civil-affairs")
@@ -182,7 +182,7 @@ class Town(Office):
             for carrier in self.carriers.values():
                 carrier.returned.clear()
             with self.database.transaction() as session:
-                receipts.settle(session, returned)
+                delivery_receipts.settle(session, returned)
             self.send(*self.replicas)
 
     def pass_hours(self, hours: int) -> None:

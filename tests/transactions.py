@@ -8,8 +8,8 @@ from typing import Any
 
 from chassis.db.database import Database, Session
 from contracts.actors import SYSTEM, Actor
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.transaction import Transaction
 from tests.seals import SEALS
 

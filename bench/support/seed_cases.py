@@ -11,7 +11,7 @@ from contextlib import closing
 
 import psycopg2
 
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 
 YEARS = 5
 OWN = 20
@@ -97,7 +97,7 @@ SELECT department, date_trunc('month', submitted_at)::date, region, item,
 FROM cases WHERE decision IS NOT NULL GROUP BY 1, 2, 3, 4, 5, 6
 ON CONFLICT (department, month, region, item, days, kept) DO UPDATE SET count = excluded.count
 """
-# what `services/cases/mending` finds in these histories, but for the days off in `days`
+# what `services/cases/reports/findings` finds in these histories, but for the days off in `days`
 _FINDINGS = """
 INSERT INTO findings (number, kind, what, month, department, region, item, version, days, has_ended)
 SELECT number, found.kind, what, date_trunc('month', at)::date, department, region, item, item_version, days,

@@ -1,6 +1,6 @@
 # Everyday words in what people say, in simplified and traditional characters and in English.
 
-# What means the same as a reason that people can tick (`services/rating/encounters/reasons.py`)
+# What means the same as a reason that people can tick (`services/rating/encounters/score_reasons.py`)
 reasons:
   long-wait: [等太久, 等很久, 等了很久, 等了半天, 等了一上午, 等了一下午, 等了一天, 等好久, 等了好久, 久等, 干等, 乾等, 等候时间, 等候時間, 等待时间, 等待時間, 排队, 排隊, 排长队, 排長隊, 排了, 叫号, 叫號, 取号, 取號,
     队伍太长, 隊伍太長, 人太多, waited, waiting, long wait, long queue, queue, queued, queuing, stood in line]

@@ -6,7 +6,7 @@ import click
 
 from cli.common.identity_context import identity_call, user_name_of
 from contracts.errors import InvalidInput
-from services.identity.persons.joining_by_operator import join_accounts, require_joinable
+from services.identity.persons.operator_merge import join_accounts, require_joinable
 
 _REASONS = {
     "same": "both names mean the same account",

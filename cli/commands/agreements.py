@@ -11,7 +11,7 @@ import click
 
 from cli.common.identity_context import note_change
 from cli.common.platform import cases_database
-from services.cases.catalogue.live import LiveCatalogue
+from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.subscriptions import commands, domain, queries
 
 _FORMATS = ("%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S")

@@ -13,8 +13,8 @@ from cli.common import existence_checks
 from cli.common.identity_context import identity_call, seal
 from cli.common.platform import identity_database
 from contracts import access
-from services.identity.access_log import listing, sealing
-from services.identity.access_log.domain import Cut, Link
+from services.identity.audit_log import cli_listing, hash_chain
+from services.identity.audit_log.domain import Cut, Link
 
 BROKEN = 1
 
@@ -43,7 +43,7 @@ def verify(known: Link | None) -> None:
     outside the database, and give it to the next run with --known. Only this shows if somebody has replaced the whole
     log by an older copy.
     """
-    report = sealing.verify(identity_database(), seal(sealing.PURPOSE), known)
+    report = hash_chain.verify(identity_database(), seal(hash_chain.PURPOSE), known)
     if report.fault is not None:
         click.echo(f"onehall: the access log is broken: {report.fault}", err=True)
         sys.exit(BROKEN)
@@ -85,7 +85,7 @@ def list_(
 
     The log also records that you have read it.
     """
-    wanted = listing.Wanted(
+    wanted = cli_listing.Wanted(
         account=account,
         viewer=viewer,
         department=department,
@@ -94,7 +94,7 @@ def list_(
         before=until.replace(tzinfo=UTC) + timedelta(days=1) if until else None,
     )
     is_any = False
-    for entry in listing.list_entries(identity_call(), wanted):
+    for entry in cli_listing.list_entries(identity_call(), wanted):
         is_any = True
         click.echo(json.dumps(entry, ensure_ascii=False))
     if department and not is_any:

@@ -25,8 +25,8 @@ from cli.common.output import Line, State, answer, moment, with_json
 from cli.common.platform import cases_database
 from contracts import topology, typed
 from contracts.errors import NotFound
-from services.notify import tracking
-from services.notify.tracking import Wanted
+from services.notify import delivery_tracking
+from services.notify.delivery_tracking import Wanted
 
 SOURCE = topology.SUBSCRIBABLE
 DONE, WAITING, PARKED, DEAD, UNKNOWN = "done", "waiting", "parked", "dead", "not known"
@@ -184,7 +184,7 @@ def _dead(number: str, others: Iterable[topology.Queue]) -> dict[str, set[str]] 
 
 def _messages(number: str) -> list[Line]:
     with Database(settings.database_url("notify"), pool_size=1).transaction() as session:
-        rows = tracking.find(session, Wanted(number))
+        rows = delivery_tracking.find(session, Wanted(number))
     return [_about_message(row) for row in reversed(rows)]
 
 
@@ -265,7 +265,7 @@ def _matches(pattern: str, key: str) -> bool:
 
 
 def _about_message(row: Any) -> Line:
-    reason = tracking.reason_of(row.last_error)
+    reason = delivery_tracking.reason_of(row.last_error)
     is_given_up = row.status == "failed" and reason not in ("expired", "no-address")
     says = f"{row.event}: {row.status}{f' ({reason})' if reason else ''}"
     says += f", {row.attempts} tries" if row.attempts > 1 else ""

@@ -10,11 +10,12 @@ import click
 
 from cli.common.platform import cases_database
 from cli.common.progress import Progress
-from services.cases.catalogue import check as checking
-from services.cases.catalogue import files, importing, live, publishing, sheets
-from services.cases.catalogue.faults import BrokenCatalogue
-from services.cases.catalogue.importing import BrokenList
+from services.cases.catalogue import cache, publishing, yaml_loader
+from services.cases.catalogue.data_import import item_lists, table_reader
+from services.cases.catalogue.data_import.item_lists import BrokenList
+from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import LANGUAGES, Catalogue
+from services.cases.catalogue.validation import rules as checking
 
 MOST_SHOWN = 50
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -37,15 +38,15 @@ def import_list(file: Path) -> None:
 
     A list may have 100,000 rows and 50 MB. Totals and signatures below it are skipped.
     """
-    if file.stat().st_size > sheets.MAX_BYTES:
-        raise click.ClickException(f"{file} is larger than {sheets.MAX_BYTES:,} bytes")
+    if file.stat().st_size > table_reader.MAX_BYTES:
+        raise click.ClickException(f"{file} is larger than {table_reader.MAX_BYTES:,} bytes")
     database = cases_database()
-    items = live.published(database).all()
+    items = cache.published(database).all()
     own = {str(each) for item in items if item.is_online for each in (item.code, item.description.get("official_code"))}
     imported = {item.code: (item.department, item.region) for item in items if not item.is_online}
     try:
         with Progress(f"reading {file.name}") as progress:
-            read = importing.read_list(file.read_bytes(), own, imported)
+            read = item_lists.read_list(file.read_bytes(), own, imported)
             progress.text = f"checking {len(read.items):,} items"
             checked = publishing.check_before(database, publishing.news_of_import, read.items)
             progress.text = f"saving {len(read.items):,} items"
@@ -73,9 +74,9 @@ def publish(paths: tuple[Path, ...]) -> None:
     They are checked together with all items that are already published. Every process uses them within a second.
     """
     database = cases_database()
-    live.published(database)
+    cache.published(database)
     try:
-        descriptions = files.read_files(paths)
+        descriptions = yaml_loader.read_files(paths)
         checked = publishing.check_before(database, publishing.news_of_files, descriptions)
         with database.transaction() as session:
             done = publishing.publish_files(session, descriptions, datetime.now(UTC), checked)
@@ -98,7 +99,7 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
     it). The exit code is 2 if there is a fault.
     """
     try:
-        descriptions = files.read_files(paths)
+        descriptions = yaml_loader.read_files(paths)
         codes = {each["code"] for each in descriptions}
         others = [item.description for item in _published(shipped).all() if item.code not in codes]
         all_items = [*descriptions, *others]
@@ -112,7 +113,7 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
 
 
 def _published(shipped: bool) -> Catalogue:
-    return files.shipped() if shipped else live.published(cases_database())
+    return yaml_loader.shipped() if shipped else cache.published(cases_database())
 
 
 def _refuse(faults: Iterable[str]) -> None:

@@ -14,7 +14,7 @@ import click
 from cli.common.identity_context import note_change
 from cli.common.platform import identity_database, operator_settings
 from contracts.actors import CHANNELS
-from services.identity import commands, sealing
+from services.identity import commands, encryption
 from services.identity.clients.domain import (
     AUTH_METHODS,
     AUTHORIZATION_CODE,
@@ -29,8 +29,8 @@ from services.identity.clients.domain import (
     SUBJECT_TYPES,
     Client,
 )
-from services.identity.oauth.client_keys import ClientKeysInvalid, usable_keys
-from services.identity.oauth.client_metadata import metadata_of
+from services.identity.oauth.clients.client_keys import ClientKeysInvalid, usable_keys
+from services.identity.oauth.clients.client_metadata import metadata_of
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 MAX_USES = 1_000
@@ -108,7 +108,7 @@ def add(
 ) -> None:
     """Register the client ID and print it as JSON. The secret is shown only now."""
     methods = _auth_methods(public, auth_method, secret, keys_file)
-    secret = secret or sealing.new_secret() if methods[0] in SECRET_AUTH_METHODS else None
+    secret = secret or encryption.new_secret() if methods[0] in SECRET_AUTH_METHODS else None
     fields["jwks"] = _read_keys(keys_file) if keys_file else None
     new = _client(client_id, secret, methods, ends_at=_end_of(until) if until else None, **fields)
     with identity_database().transaction() as session:
@@ -149,7 +149,7 @@ def _client(
     fields["name"] = fields["name"] or client_id
     return Client(
         id=client_id,
-        secret_hash=sealing.hash_secret(secret) if secret else None,
+        secret_hash=encryption.hash_secret(secret) if secret else None,
         auth_methods=methods,
         grants=grants or (AUTHORIZATION_CODE, REFRESH_TOKEN),
         scopes=tuple(scope.split()),

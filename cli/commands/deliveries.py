@@ -15,13 +15,13 @@ from cli.common import existence_checks
 from cli.common.identity_context import identity_call
 from cli.common.platform import identity_database
 from contracts import access, typed
-from services.identity.access_log.commands import note_look
-from services.identity.access_log.domain import administration_look
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
+from services.identity.audit_log.commands import note_look
+from services.identity.audit_log.domain import administration_look
 from services.identity.staff.store import find_subject
-from services.notify import tracking
-from services.notify.tracking import Wanted
+from services.notify import delivery_tracking
+from services.notify.delivery_tracking import Wanted
 
 
 @click.group()
@@ -45,14 +45,14 @@ def list_(number: str | None, account: str | None, failed: bool) -> None:
         raise click.UsageError("say which messages: --case NUMBER, --account NAME or --failed")
     wanted = Wanted(number and typed.case_number(number, "/case"), account and _subject(account), failed)
     with _database().transaction() as session:
-        rows = tracking.find(session, wanted)
+        rows = delivery_tracking.find(session, wanted)
     if not rows:
         _require_known(wanted, account)
     if wanted.recipient:
         _note_look(wanted.recipient)
     for row in rows:
         told = (row.id, f"{row.created_at:%Y-%m-%dT%H:%M:%SZ}", row.channel, row.event, row.number or "-")
-        outcome = (row.status, str(row.attempts), tracking.reason_of(row.last_error) or "-")
+        outcome = (row.status, str(row.attempts), delivery_tracking.reason_of(row.last_error) or "-")
         click.echo("\t".join((*told, *outcome)))
 
 
@@ -78,9 +78,11 @@ def retry(ids: Sequence[UUID], everything: bool) -> None:
     if bool(ids) == everything:
         raise click.UsageError("give the ids of messages, or --all")
     with _database().transaction() as session:
-        failed = [row.id for row in tracking.find(session, Wanted(failed=True, untold=True))] if everything else []
+        failed = (
+            [row.id for row in delivery_tracking.find(session, Wanted(failed=True, untold=True))] if everything else []
+        )
         chosen = failed or [str(each) for each in ids]
-        count = tracking.retry(session, chosen)
+        count = delivery_tracking.retry(session, chosen)
         if not count:
             for each in chosen:
                 _require_message(session, each)
@@ -88,7 +90,7 @@ def retry(ids: Sequence[UUID], everything: bool) -> None:
 
 
 def _require_message(session: Session, id_: str) -> Any:
-    rows = tracking.find(session, Wanted(id=id_))
+    rows = delivery_tracking.find(session, Wanted(id=id_))
     if not rows:
         raise click.ClickException(f"there is no message {id_}: `onehall delivery list` shows the ids")
     return rows[0]

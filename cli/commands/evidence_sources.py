@@ -11,8 +11,8 @@ import click
 from cli.commands.agreements import end_of
 from cli.common.identity_context import note_change
 from cli.common.platform import cases_database
-from services.cases.catalogue.live import LiveCatalogue
-from services.cases.sources import agreeing, store
+from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.sources import agreement_commands, store
 from services.cases.sources.agreements import Agreement, Terms
 
 
@@ -55,11 +55,11 @@ def agree(
     """
     terms = Terms(dict(map(_document, documents)), items, starts_at, ends_at)
     database = cases_database()
-    known = agreeing.known_in(LiveCatalogue().current(database))
+    known = agreement_commands.known_in(LiveCatalogue().current(database))
     with database.transaction() as session:
         try:
-            made = agreeing.add_agreement(session, known, name, reference, terms, datetime.now(UTC))
-        except agreeing.ReferenceTaken as error:
+            made = agreement_commands.add_agreement(session, known, name, reference, terms, datetime.now(UTC))
+        except agreement_commands.ReferenceTaken as error:
             raise click.ClickException(f"{name} already has an agreement {reference}: choose another name") from error
         note_change(session, "source", f"{name}/{reference}", f"agreed until {ends_at:%Y-%m-%d}")
     _print(made)
@@ -70,7 +70,7 @@ def list_agreements() -> None:
     """List all agreements, also ended ones. Each is one line of JSON."""
     with cases_database().transaction() as session:
         for each in store.list_agreements(session):
-            click.echo(json.dumps(agreeing.view(each), ensure_ascii=False))
+            click.echo(json.dumps(agreement_commands.view(each), ensure_ascii=False))
 
 
 @source.command()
@@ -80,7 +80,7 @@ def list_agreements() -> None:
 def extend(name: str, reference: str, ends_at: datetime) -> None:
     """Change the last day of an agreement."""
     with cases_database().transaction() as session:
-        extended = agreeing.extend_agreement(session, name, reference, ends_at, datetime.now(UTC))
+        extended = agreement_commands.extend_agreement(session, name, reference, ends_at, datetime.now(UTC))
         note_change(session, "source", f"{name}/{reference}", f"extended until {ends_at:%Y-%m-%d}")
     _print(extended)
 
@@ -91,7 +91,7 @@ def extend(name: str, reference: str, ends_at: datetime) -> None:
 def end(name: str, reference: str) -> None:
     """End an agreement now. Later answers of NAME under it are refused."""
     with cases_database().transaction() as session:
-        agreeing.end_agreement(session, name, reference, datetime.now(UTC))
+        agreement_commands.end_agreement(session, name, reference, datetime.now(UTC))
         note_change(session, "source", f"{name}/{reference}", "ended")
     click.echo("ended")
 
@@ -102,4 +102,4 @@ def _document(text: str) -> tuple[str, tuple[str, ...] | None]:
 
 
 def _print(agreement: Agreement) -> None:
-    click.echo(json.dumps(agreeing.view(agreement), ensure_ascii=False, indent=2))
+    click.echo(json.dumps(agreement_commands.view(agreement), ensure_ascii=False, indent=2))

@@ -14,13 +14,13 @@ from cli.common.identity_context import identity_call, note_change, sealing
 from cli.common.key_value_options import pairs
 from contracts.errors import NotFound
 from services.identity.accounts.domain import LOCALES
-from services.identity.factors import ways_in
-from services.identity.staff import offices
-from services.identity.upstreams import commands, looks, store
-from services.identity.upstreams.asking import SECONDS, open_client
+from services.identity.auth_factors import sign_in_methods
+from services.identity.staff import role_sync
+from services.identity.upstreams import commands, store, trial_sign_in
 from services.identity.upstreams.base import Kind, Looks, NotSignedIn, Options
 from services.identity.upstreams.domain import PURPOSE
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.http_client import SECONDS, open_client
+from services.identity.upstreams.providers.registry import KINDS
 
 _ADVICE = {
     "secret": "Compare our id and secret with those that are registered there.",
@@ -93,7 +93,7 @@ def _addresses(name: str) -> dict[str, Any]:
     call = identity_call()
     base_url = call.configuration.base_url
     with sealing():
-        trial = looks.make_link(call.keys, base_url, name, call.now)
+        trial = trial_sign_in.make_link(call.keys, base_url, name, call.now)
     return {"callback": f"{base_url}/login/from/{name}", "signed_out": f"{base_url}/signed-out", "try": trial}
 
 
@@ -168,7 +168,7 @@ def remove(name: str, yes: bool, keep_roles: bool) -> None:
     """
     locked_out = _count_locked_out(name)
     with identity_call().transaction() as tx:
-        listed = offices.list_staff(tx, name)
+        listed = role_sync.list_staff(tx, name)
     for person in listed:
         paused = ", paused until `onehall user resume`" if keep_roles and person.is_refused else ""
         click.echo(
@@ -177,7 +177,7 @@ def remove(name: str, yes: bool, keep_roles: bool) -> None:
     if not yes:
         click.confirm(f"{locked_out} people can sign in only with {name}. Remove it?", abort=True)
     with identity_call().transaction() as tx:
-        dismissed = [] if keep_roles else offices.dismiss_all(tx, name)
+        dismissed = [] if keep_roles else role_sync.dismiss_all(tx, name)
         commands.remove_upstream(tx, name)
         note_change(tx.session, "upstream", name, "removed")
     click.echo(f"{name} is removed" + (f", and {len(dismissed)} people have lost roles" if dismissed else ""))
@@ -197,4 +197,4 @@ def kinds() -> None:
 def _count_locked_out(name: str) -> int:
     """Return how many people can sign in only with this upstream. Raise `NotFound`."""
     with identity_call().transaction() as tx:
-        return ways_in.count_locked_out(tx, name)
+        return sign_in_methods.count_locked_out(tx, name)

@@ -17,16 +17,16 @@ from chassis.db.database import Database
 from chassis.db.key_rotation import SealedColumn
 from cli.common.identity_context import key_name, keys_of, note_change, seal, seal_under, sealing, vault
 from cli.common.platform import cases_database, identity_database
-from services.cases import sealed_columns as of_cases
-from services.cases.catalogue.live import load
-from services.cases.repeats.commands import count_older
-from services.cases.results.review import hash_again
-from services.cases.seals import Seals, seals_of
-from services.identity.oauth import keys
-from services.identity.oauth.keys import StoredKey
+from services.cases import encrypted_columns as of_cases
+from services.cases.catalogue.cache import load
+from services.cases.duplicate_claims.commands import count_older
+from services.cases.encryption import Seals, seals_of
+from services.cases.results.backfill import hash_again
+from services.identity.encrypted_columns import SEALED_COLUMNS
+from services.identity.oauth import signing_keys
+from services.identity.oauth.signing_keys import StoredKey
 from services.identity.persons import commands as persons
-from services.identity.sealed_columns import SEALED_COLUMNS
-from services.notify.channels.push_request import new_key, public_key_of
+from services.notify.channels.web_push_request import new_key, public_key_of
 
 
 @click.group()
@@ -39,13 +39,13 @@ def list_() -> None:
     """Print all published keys as JSON. It says from when until when each one signs."""
     now = datetime.now(UTC)
     with identity_database().transaction() as session:
-        stored = keys.list_keys(session)
-    shown = [_shown(each, stored, now) for each in stored if not keys.is_over(each, stored, now)]
+        stored = signing_keys.list_keys(session)
+    shown = [_shown(each, stored, now) for each in stored if not signing_keys.is_over(each, stored, now)]
     click.echo(json.dumps(shown, indent=2))
 
 
 def _shown(stored_key: StoredKey, stored: list[StoredKey], now: datetime) -> dict[str, Any]:
-    retired_at = keys.retired_at(stored_key, stored)
+    retired_at = signing_keys.retired_at(stored_key, stored)
     state = "next" if stored_key.current_from > now else "current" if retired_at is None or retired_at > now else "old"
     return {
         "kid": stored_key.kid,
@@ -53,7 +53,7 @@ def _shown(stored_key: StoredKey, stored: list[StoredKey], now: datetime) -> dic
         "state": state,
         "signs_from": stored_key.current_from.isoformat(),
         "signs_until": retired_at.isoformat() if retired_at else None,
-        "published_until": (retired_at + keys.KEPT_AFTER).isoformat() if retired_at else None,
+        "published_until": (retired_at + signing_keys.KEPT_AFTER).isoformat() if retired_at else None,
     }
 
 
@@ -66,8 +66,8 @@ def rotate() -> None:
     """
     now = datetime.now(UTC)
     with sealing(), identity_database().transaction() as session:
-        keys.rotate(session, seal("signing-keys"), now)
-        waiting = [each for each in keys.list_keys(session) if each.current_from > now]
+        signing_keys.rotate(session, seal("signing-keys"), now)
+        waiting = [each for each in signing_keys.list_keys(session) if each.current_from > now]
     for each in waiting:
         click.echo(f"{each.alg} {each.kid} signs from {each.current_from.isoformat(timespec='seconds')}")
 
@@ -81,7 +81,7 @@ def revoke(kid: str) -> None:
     stop accepting the old key within five minutes.
     """
     with identity_database().transaction() as session:
-        if not keys.revoke(session, kid):
+        if not signing_keys.revoke(session, kid):
             raise click.ClickException(f"there is no such key: {kid}")
         note_change(session, "key", kid, "revoked")
     click.echo(f"{kid} is revoked")

@@ -26,24 +26,26 @@ from cli.common.progress import Progress
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
-from services.cases.catalogue import live, sheets
+from services.cases.catalogue import cache as live
+from services.cases.catalogue.data_import import table_reader
 from services.cases.catalogue.model import Catalogue
-from services.cases.seals import seals_of
-from services.cases.taking_over import columns as explained
-from services.cases.taking_over import commands, contacts, files, updating
-from services.cases.taking_over.columns import BrokenColumns, Columns
-from services.cases.taking_over.commands import AT_ONCE, Batch, Pair
-from services.cases.taking_over.former import FormerCase
-from services.cases.taking_over.items import Items
-from services.cases.taking_over.running import find_running
-from services.cases.taking_over.taken import Taken
+from services.cases.encryption import seals_of
+from services.cases.legacy_import import column_mapping as explained
+from services.cases.legacy_import import commands, contacts, export_reader
+from services.cases.legacy_import import updates as updating
+from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
+from services.cases.legacy_import.commands import AT_ONCE, Batch, Pair
+from services.cases.legacy_import.conversion import Taken
+from services.cases.legacy_import.item_matching import Items
+from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.open_cases import find_running
 from services.cases.transaction import Transaction
-from services.cases.work.clock import Escalation, Rules
+from services.cases.workflow.deadlines import Escalation, Rules
 from services.identity.assurance import TAKE_OVER
-from services.identity.identifiers.opened import find_accounts
-from services.identity.persons.cards import Card, read_card
-from services.identity.persons.opening import find_or_open
-from services.identity.text import is_same_name
+from services.identity.identifiers.unclaimed_accounts import find_accounts
+from services.identity.persons.account_provisioning import find_or_open
+from services.identity.persons.id_documents import Card, read_card
+from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call
 
 if TYPE_CHECKING:
@@ -121,16 +123,18 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
         sys.exit(1)
 
 
-def _read(paths: Iterable[Path], columns: Columns) -> files.Export:
+def _read(paths: Iterable[Path], columns: Columns) -> export_reader.Export:
     unique = list({path.resolve(): path for path in paths}.values())
     for path in unique:
-        if path.stat().st_size > sheets.MAX_BYTES:
-            raise click.ClickException(f"{path} is larger than {sheets.MAX_BYTES:,} bytes. {_SPLIT}")
+        if path.stat().st_size > table_reader.MAX_BYTES:
+            raise click.ClickException(f"{path} is larger than {table_reader.MAX_BYTES:,} bytes. {_SPLIT}")
     is_name_enough = len({path.name for path in unique}) == len(unique)
     try:
-        return files.read(((path.name if is_name_enough else str(path), path.read_bytes()) for path in unique), columns)
-    except files.TooManyRows:
-        raise click.ClickException(f"the files have more than {files.MAX_ROWS:,} rows. {_SPLIT}") from None
+        return export_reader.read(
+            ((path.name if is_name_enough else str(path), path.read_bytes()) for path in unique), columns
+        )
+    except export_reader.TooManyRows:
+        raise click.ClickException(f"the files have more than {export_reader.MAX_ROWS:,} rows. {_SPLIT}") from None
 
 
 def _read_columns(explanation: Path | None) -> Columns:

@@ -21,11 +21,11 @@ from gateway.files.settings import FileSettings
 from gateway.files.store import STORE_AWAY, FileStore
 from gateway.files.upload_streaming import part_name
 from services.cases.attachments import domain
-from services.cases.taking_over import attaching, folders
-from services.cases.taking_over.attaching import NewFile
-from services.cases.taking_over.files import Fault
-from services.cases.taking_over.folders import CaseFile
-from services.cases.taking_over.former import FormerCase
+from services.cases.legacy_import import attachment_folders, attachments
+from services.cases.legacy_import.attachment_folders import CaseFile
+from services.cases.legacy_import.attachments import NewFile
+from services.cases.legacy_import.export_reader import Fault
+from services.cases.legacy_import.legacy_case import FormerCase
 from services.cases.transaction import Transaction
 
 _KNOWN: Final = "were here before"
@@ -48,9 +48,11 @@ class FileImport:
     ) -> None:
         self._folder, self._explained, self._transaction, self._report = folder, explained, transaction, report
         try:
-            found = folders.read_folder(folder, numbers)
-        except folders.TooManyFiles:
-            raise click.ClickException(f"{folder} has more than {folders.MAX_FILES:,} files; split it") from None
+            found = attachment_folders.read_folder(folder, numbers)
+        except attachment_folders.TooManyFiles:
+            raise click.ClickException(
+                f"{folder} has more than {attachment_folders.MAX_FILES:,} files; split it"
+            ) from None
         self._waiting, self._others = dict(found.files), found.others
         files = settings.load(FileSettings)
         try:
@@ -83,7 +85,7 @@ class FileImport:
         self._report.files["skipped"] += len(rest)
 
     def _read(self, former: FormerCase, found: CaseFile) -> tuple[NewFile, bytes]:
-        path, document = found.path, folders.find_document(former.item, found.label, self._explained)
+        path, document = found.path, attachment_folders.find_document(former.item, found.label, self._explained)
         if isinstance(document, str):
             raise _Unusable(document)
         try:
@@ -106,7 +108,7 @@ class FileImport:
     def _add(self, number: str | None, file: NewFile, content: bytes, earlier: Collection[NewFile]) -> str:
         if number is not None:
             with self._transaction() as tx:
-                imported = attaching.find_imported(tx, number, file)
+                imported = attachments.find_imported(tx, number, file)
             if imported and imported.status == domain.REFUSED:
                 raise _Unusable(f"the check after its import has refused the file ({imported.fault}); replace it")
             if imported and imported.status in domain.HANDED_IN:
@@ -120,7 +122,7 @@ class FileImport:
     def _save(self, number: str, file: NewFile, content: bytes) -> str:
         try:
             with self._transaction() as tx:
-                attachment = attaching.begin(tx, number, file)
+                attachment = attachments.begin(tx, number, file)
         except ActionNotAllowed:
             raise _Unusable("its case has ended here meanwhile") from None
         except InvalidInput:
@@ -136,7 +138,7 @@ class FileImport:
         except STORE_AWAY as error:
             raise _store_failed(error) from error
         with self._transaction() as tx:
-            attaching.finish(tx, attachment, part)
+            attachments.finish(tx, attachment, part)
         return "imported"
 
 

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from services.cases.attachments.domain import printed_in
-from services.cases.taking_over.running import Found
-from services.cases.taking_over.taken import Taken
-from services.cases.taking_over.updating import Updates
-from services.cases.work.clock import OVERDUE
+from services.cases.legacy_import.conversion import Taken
+from services.cases.legacy_import.open_cases import Found
+from services.cases.legacy_import.updates import Updates
+from services.cases.workflow.deadlines import OVERDUE
 
 _MOST_SUMS: Final = 10
 _MOST_WORDS: Final = 100

@@ -12,7 +12,7 @@ from cli.commands.agreements import end_of
 from cli.common.identity_context import note_change
 from cli.common.key_value_options import pairs
 from cli.common.platform import cases_database
-from services.cases.catalogue.live import LiveCatalogue
+from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.partners import commands, domain, store
 from services.cases.partners.domain import FilingAgreement
 

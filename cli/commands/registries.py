@@ -14,10 +14,10 @@ import click
 from chassis.config import settings
 from cli.common.identity_context import note_change
 from cli.common.platform import cases_database
-from services.cases.catalogue.live import LiveCatalogue
+from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.registries.adapter import NoAnswer, open_registry
 from services.cases.registries.settings import RegistrySettings
-from services.cases.sources import agreeing, commands, store
+from services.cases.sources import agreement_commands, commands, store
 from services.cases.sources.domain import Registry
 
 
@@ -38,7 +38,7 @@ def add(name: str, owner: str, url: str, client_id: str, kinds: tuple[str, ...])
     Set its secret in ONEHALL_EVIDENCE_SECRETS (NAME=secret) for the process `registries-cases`.
     """
     database = cases_database()
-    known = agreeing.known_in(LiveCatalogue().current(database))
+    known = agreement_commands.known_in(LiveCatalogue().current(database))
     plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"
     described: dict[str, Any] = {"owner": owner, "url": url, "client_id": client_id, "kinds": kinds, "plain": plain}
     with database.transaction() as session:

@@ -13,14 +13,14 @@ import click
 from chassis.util import yaml_files
 from cli.common.identity_context import identity_call, note_change, sealing
 from services.identity.accounts.roles import Post
-from services.identity.notices import office_lists
-from services.identity.notices.office_lists import Found
-from services.identity.notices.office_tokens import Calls
-from services.identity.staff import office_store, offices
-from services.identity.staff.office_rules import Change, Person, Rules, read_rules
+from services.identity.notices import staff_directory_sync
+from services.identity.notices.staff_directory_sync import Found
+from services.identity.notices.staff_token_check import Calls
+from services.identity.staff import role_mapping_store, role_sync
+from services.identity.staff.role_mapping_rules import Change, Person, Rules, read_rules
 from services.identity.transaction import Call
-from services.identity.upstreams.asking import open_client
 from services.identity.upstreams.base import HasDepartments, ListsStaff, NotSignedIn
+from services.identity.upstreams.http_client import open_client
 
 
 @click.command()
@@ -48,9 +48,9 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
             click.echo("Nothing has changed. Add --apply to make it count.")
             return
         with calls().transaction() as tx:
-            offices.save_rules(tx, name, rules, has_list=has_list)
+            role_sync.save_rules(tx, name, rules, has_list=has_list)
             note_change(tx.session, "upstream", name, "staff changed")
-        if failed := office_lists.apply(calls, name, found):
+        if failed := staff_directory_sync.apply(calls, name, found):
             raise click.ClickException(f"the rules count now, but the roles of {failed} people could not be changed")
     click.echo("All of this counts now.")
 
@@ -64,7 +64,7 @@ def _read(file: Path) -> Rules:
 
 def _present(calls: Calls, name: str) -> Rules:
     with calls().transaction() as tx:
-        office = office_store.get(tx.session, name)
+        office = role_mapping_store.get(tx.session, name)
     if office is None:
         raise click.ClickException(f"{name} gives nobody a role yet: name a file that says which group gives which")
     return office.rules
@@ -72,13 +72,13 @@ def _present(calls: Calls, name: str) -> Rules:
 
 async def _find(calls: Calls, name: str, rules: Rules) -> tuple[Found, bool]:
     async with open_client() as http:
-        upstream = office_lists.open_upstream(calls(), name, http)
+        upstream = staff_directory_sync.open_upstream(calls(), name, http)
         if rules.covers_sub_departments and not isinstance(upstream, HasDepartments):
             raise click.ClickException(
                 f"{name} has no tree of departments: remove `sub_departments`, and name each group"
             )
         try:
-            found = await office_lists.find(calls, name, upstream, rules, renews=False)
+            found = await staff_directory_sync.find(calls, name, upstream, rules, renews=False)
         except NotSignedIn as error:
             raise click.ClickException(f"{name} does not say who works there: {error.word} ({error.reason})") from None
         return found, isinstance(upstream, ListsStaff)

@@ -17,12 +17,12 @@ from cli.common.identity_context import identity_call, user_name_of
 from cli.common.platform import identity_database, operator_settings
 from contracts.actors import STAFF_ROLES
 from contracts.encodings import decode
-from services.identity import registering
+from services.identity import account_creation
 from services.identity.accounts.domain import Account
 from services.identity.accounts.roles import Post
 from services.identity.identifiers.domain import Particulars
 from services.identity.staff import commands as staff
-from services.identity.staff import queries, sign_in_state
+from services.identity.staff import queries, sign_in_diagnosis
 
 _ROLE = click.Choice(STAFF_ROLES)
 
@@ -62,7 +62,7 @@ def add(
     account = Account("", username, name or username, roles=roles, department=department, hall=hall)
     particulars = Particulars(email=email or f"{username}@example.org")
     post = Post(roles, department, hall)
-    registered = registering.register_account(
+    registered = account_creation.register_account(
         *(identity_call(), account, particulars, password),
         confirm=lambda tx, subject: staff.note_change(tx, subject, f"added {post.words}"),
     )
@@ -123,7 +123,7 @@ def show(username: str) -> None:
     knows_locks = operator_settings().cookie_key is not None
     with identity_call().transaction() as tx:
         shown = queries.show(tx, user_name_of(tx.session, username))
-        shown["sign_in"] = sign_in_state.explain(tx, shown["subject"], knows_locks=knows_locks)
+        shown["sign_in"] = sign_in_diagnosis.explain(tx, shown["subject"], knows_locks=knows_locks)
     click.echo(json.dumps(shown, ensure_ascii=False, indent=2))
 
 

@@ -18,9 +18,9 @@ from chassis.db.database import Session
 from cli.common.platform import identity_database, operator_settings
 from contracts.access import COMMAND_LINE
 from contracts.actors import Actor
+from services.identity.encryption import Seal, SealedOtherwise, SealingKeyUnusable
 from services.identity.identifiers.vault import Vault
 from services.identity.keys import Keys
-from services.identity.sealing import Seal, SealedOtherwise, SealingKeyUnusable
 from services.identity.staff import queries
 from services.identity.transaction import Call, Configuration
 

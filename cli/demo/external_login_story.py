@@ -13,10 +13,10 @@ import httpx2
 from chassis.net.ca_bundle import authorities
 from cli.common.identity_context import identity_call
 from services.identity.demo_logins import WECOM, ZHELIBAN, logins, posts
-from services.identity.staff import offices
-from services.identity.staff.office_rules import Rules
+from services.identity.staff import role_sync
+from services.identity.staff.role_mapping_rules import Rules
 from services.identity.upstreams import commands, store
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 
 CITIZEN, OFFICER = "王小明", "钱伟"
 _PAGES = {CITIZEN: (ZHELIBAN, "/account/"), OFFICER: (WECOM, "/department/")}
@@ -41,7 +41,7 @@ def connect(url: str) -> None:
             if store.get(tx.session, name) is None:
                 commands.add_upstream(tx, KINDS[login.kind], name, login.label, login.settings)
             commands.set_open(tx, name, is_open=True)
-        offices.save_rules(tx, WECOM, Rules(posts()), has_list=True)
+        role_sync.save_rules(tx, WECOM, Rules(posts()), has_list=True)
 
 
 def play(base: str) -> LoginsStory:

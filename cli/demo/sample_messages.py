@@ -10,8 +10,8 @@ from typing import Final
 
 from chassis.domain.working_days import WEEKDAYS, add_days, start_of
 from cli.demo.sample_cases import DEPARTMENT, Person, Staff
-from services.rating.messages.acting import act_on_message
-from services.rating.messages.writing import write_message
+from services.rating.messages.actions import act_on_message
+from services.rating.messages.submission import write_message
 from services.rating.transaction import Transaction
 
 PARKING: Final = (

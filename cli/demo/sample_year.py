@@ -32,15 +32,15 @@ from contracts.actors import SYSTEM, Actor
 from contracts.id_numbers import with_check_digit
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
-from services.cases.catalogue import live
-from services.cases.mending import counting
+from services.cases.catalogue import cache
+from services.cases.reports.findings import aggregation
 from services.cases.transaction import Transaction
 from services.identity.assurance import TAKE_OVER
-from services.identity.persons.cards import read_card
-from services.identity.persons.opening import find_or_open
+from services.identity.persons.account_provisioning import find_or_open
+from services.identity.persons.id_documents import read_card
 from services.identity.staff.queries import find
-from services.rating.saying.working import group_month
 from services.rating.settings import RatingSettings
+from services.rating.topics.nightly_job import group_month
 from services.rating.transaction import Transaction as RatingTransaction
 
 _SURNAMES: Final = "王李张刘陈杨赵黄周吴"
@@ -91,7 +91,7 @@ def last_month(session: Session, people: list[Person]) -> date | None:
 def _invent_cases(people: list[Person], staff: Staff) -> date:
     """Invent the cases if there are none yet, and return their last month."""
     database = cases_database()
-    catalogue = live.published(database)
+    catalogue = cache.published(database)
     files = settings.load(FileSettings)
     store = FileStore(files.files_url, files.files_options)
     with database.transaction() as session:
@@ -105,7 +105,7 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
 def count(tx: Transaction) -> bool:
     """Count the published events for the statistics now, because the platform does so only once a minute. Return
     whether all events are published and counted."""
-    while counting.count_batch(tx):
+    while aggregation.count_batch(tx):
         pass
     return bool(tx.session.execute(_IS_COUNTED).scalar_one())
 
@@ -113,7 +113,7 @@ def count(tx: Transaction) -> bool:
 def _wait_until_counted() -> None:
     """Wait until the platform has published the events of the invented cases, and count them for the statistics."""
     database, deadline = cases_database(), time.monotonic() + _COUNTED_SECONDS
-    catalogue = live.published(database)
+    catalogue = cache.published(database)
     while time.monotonic() < deadline:
         with database.transaction() as session:
             if count(within(session, catalogue, clock.now())):

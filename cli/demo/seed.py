@@ -13,8 +13,8 @@ from cli.common.identity_context import identity_call
 from cli.common.platform import OperatorSettings
 from services.cases.partners.demo import seed_partner
 from services.cases.sources.demo import seed_registers
+from services.cases.standard_texts.demo import seed_texts
 from services.cases.subscriptions import commands as subscriptions
-from services.cases.texts.demo import seed_texts
 from services.identity import commands
 from services.identity.accounts.domain import DemoDataInProduction
 from services.identity.demo import DEPARTMENTS

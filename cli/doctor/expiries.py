@@ -15,7 +15,7 @@ from cli.common import parallel
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.platform import cases_database, identity_database
-from services.identity.oauth import keys
+from services.identity.oauth import signing_keys
 from services.identity.settings import IdentitySettings
 
 SOON = timedelta(days=30)
@@ -61,7 +61,7 @@ def _late_keys(session: Session, now: datetime) -> Iterator[Finding]:
     itself, so they have no fixed end."""
     default = IdentitySettings.model_fields["signing_key_days"].default
     longest = timedelta(days=int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default))
-    stored = keys.list_keys(session)
+    stored = signing_keys.list_keys(session)
     for alg in sorted({key.alg for key in stored}):
         age = now - max(key.current_from for key in stored if key.alg == alg)
         if age > longest + timedelta(days=1):

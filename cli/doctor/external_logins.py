@@ -11,7 +11,7 @@ from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.platform import identity_database
 from cli.doctor.dependency_reports import Sight
-from services.identity.staff import office_store
+from services.identity.staff import role_mapping_store
 from services.identity.upstreams import store
 
 
@@ -20,7 +20,7 @@ class Logins:
     """The external logins that exist, with the time at which each was added, and the doubts about their staff."""
 
     added_at: Mapping[str, datetime]
-    doubts: list[office_store.Doubts]
+    doubts: list[role_mapping_store.Doubts]
 
     def without_removed(self, seen: Mapping[str, list[Sight]]) -> dict[str, list[Sight]]:
         """Drop the reports about logins that were removed, also if another one has the name now. A process remembers
@@ -52,4 +52,6 @@ class Logins:
 
 def read() -> Logins:
     with identity_database().transaction() as session:
-        return Logins({row.name: row.added_at for row in store.list_all(session)}, office_store.count_doubts(session))
+        return Logins(
+            {row.name: row.added_at for row in store.list_all(session)}, role_mapping_store.count_doubts(session)
+        )

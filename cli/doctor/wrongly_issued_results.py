@@ -10,7 +10,7 @@ from sqlalchemy import text
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.platform import cases_database
-from services.cases.results import review
+from services.cases.results import backfill
 
 MAX_NAMED: Final = 10
 
@@ -42,9 +42,9 @@ _IS_READING: Final = text(
     "SELECT id FROM results WHERE number_hashes IS NULL AND decision = 'approved' ORDER BY id LIMIT 1"
 )
 _CODES: Final = {
-    review.DOUBLED: "numbers-doubled",
-    review.SKIPPED: "steps-skipped",
-    review.UNTRUE: "approved-after-untrue",
+    backfill.DOUBLED: "numbers-doubled",
+    backfill.SKIPPED: "steps-skipped",
+    backfill.UNTRUE: "approved-after-untrue",
 }
 
 

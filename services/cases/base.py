@@ -17,15 +17,15 @@ from chassis.runtime.service import Service
 from chassis.util import clock
 from contracts.actors import SYSTEM, Actor
 from contracts.identity_documents import ID_NUMBER
-from services.cases.catalogue.live import LiveCatalogue
+from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region.places import Places
 from services.cases.cross_region.places import read as read_places
-from services.cases.seals import seals_of
+from services.cases.encryption import seals_of
 from services.cases.settings import CasesSettings
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.clock import Escalation, Rules
+from services.cases.workflow import roles
+from services.cases.workflow.deadlines import Escalation, Rules
 
 CATALOGUE = LiveCatalogue()
 
@@ -76,7 +76,7 @@ class CasesBase(Service):
     def transaction_of_filer(self, account: Mapping[str, Any] | None = None) -> Iterator[Transaction]:
         """Open a transaction for a call that partners may make, too (`work.people.filer_of`)."""
         with self.transaction(account=account) as tx:
-            yield tx.acting_as(people.filer_of(tx.actor))
+            yield tx.acting_as(roles.filer_of(tx.actor))
 
     def within(self, session: Session) -> Transaction:
         """Return the context (`Transaction`) for an event handler, which runs in the open transaction of `session`.

@@ -17,7 +17,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
 from contracts.errors import NotFound
-from services.cases.work import people
+from services.cases.workflow import roles
 
 _PARTNER_SHARE: Final = 100
 
@@ -30,7 +30,7 @@ _HOLD = text(f"{ALONE}; SELECT FROM drafts WHERE id = CAST(:id AS uuid) AND appl
 
 def share_of(filer: str) -> int:
     """Return how many times more drafts and files somebody may have than a person. A partner files for many people."""
-    return _PARTNER_SHARE if people.is_filer(filer) else 1
+    return _PARTNER_SHARE if roles.is_filer(filer) else 1
 
 
 def may_touch(actor: Actor, item: str) -> bool:

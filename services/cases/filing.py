@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from services.cases import store
 from services.cases.case_number import filing_day
-from services.cases.handling import awaited_steps, timing
-from services.cases.repeats.commands import count_filed
+from services.cases.casework import awaited_steps, deadline_timers
+from services.cases.duplicate_claims.commands import count_filed
 from services.cases.store import Filed, Filing
 from services.cases.transaction import Transaction
-from services.cases.work import acting
-from services.cases.work.case import Case
-from services.cases.work.states import AT_HALL
+from services.cases.workflow import actions
+from services.cases.workflow.case import Case
+from services.cases.workflow.states import AT_HALL
 
 
 def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> Filed | None:
@@ -20,13 +20,13 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
     there is one.
     """
     calendar = tx.calendars.of(filing.item.region)
-    begun = acting.begun(_filed(filing, tx), filing.item.procedure, calendar)
-    begun = acting.in_first_step(begun, filing.item.procedure)
+    begun = actions.begun(_filed(filing, tx), filing.item.procedure, calendar)
+    begun = actions.in_first_step(begun, filing.item.procedure)
     filed = store.insert_case(tx.session, filing, begun, day=filing_day(tx.now), draft=draft)
     if filed is not None:
         count_filed(tx, filed.case, filing.form)
-        store.add_events(tx.session, acting.submitted(filed.case, filing.by, filing.joint_item))
-        timing.schedule_next(tx, filed.case)
+        store.add_events(tx.session, actions.submitted(filed.case, filing.by, filing.joint_item))
+        deadline_timers.schedule_next(tx, filed.case)
         awaited_steps.announce(tx, None, filed.case, filing.item.procedure)
     return filed
 

@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from typing import TypeVar
 
 from contracts.errors import IdempotencyKeyReused, InvalidInput
-from services.cases import forms
 from services.cases import store as cases
+from services.cases import validation
 from services.cases.application import Application
 from services.cases.attachments import domain as attachment_rules
 from services.cases.declarations.domain import require_codes
@@ -20,8 +20,8 @@ from services.cases.joint_parts import store as joint_cases
 from services.cases.joint_parts.domain import JointCase
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.case import Case
+from services.cases.workflow import roles
+from services.cases.workflow.case import Case
 
 AnyCase = TypeVar("AnyCase", Case, JointCase)
 
@@ -33,9 +33,9 @@ def require_key(idempotency_key: object) -> str | None:
 
     Raise `InvalidInput` for a blank one, because its sender relies on it when they repeat the request.
     """
-    key = forms.require_text(idempotency_key, "/idempotency_key", _MAX_KEY)
+    key = validation.require_text(idempotency_key, "/idempotency_key", _MAX_KEY)
     if key is None and idempotency_key is not None:
-        raise InvalidInput([forms.fault("/idempotency_key", "minLength", 1)])
+        raise InvalidInput([validation.fault("/idempotency_key", "minLength", 1)])
     return key
 
 
@@ -58,8 +58,8 @@ def case_filed_with(tx: Transaction, key: str | None) -> tuple[Case, bytes] | No
 
     Return None if there is no such case, or if the actor may not see it.
     """
-    found = cases.load_filed(tx.session, people.applicant_of(tx.actor).subject, key) if key else None
-    return found if found and people.parts_of(tx.actor, found[0]) else None
+    found = cases.load_filed(tx.session, roles.applicant_of(tx.actor).subject, key) if key else None
+    return found if found and roles.parts_of(tx.actor, found[0]) else None
 
 
 def joint_case_filed_with(tx: Transaction, key: str | None) -> tuple[JointCase, bytes] | None:
@@ -67,7 +67,7 @@ def joint_case_filed_with(tx: Transaction, key: str | None) -> tuple[JointCase, 
 
     Return None if there is no such joint case, or if the actor may not see it.
     """
-    found = joint_cases.load_filed(tx.session, people.applicant_of(tx.actor).subject, key) if key else None
+    found = joint_cases.load_filed(tx.session, roles.applicant_of(tx.actor).subject, key) if key else None
     return found if found and joint_rules.roles_of(tx.actor, found[0], ()) else None
 
 
@@ -77,9 +77,9 @@ def is_repeat(tx: Transaction, asked: Application, filed: Case | JointCase, dige
     The application may be invalid by now because its item has changed. Raise `InvalidInput` if it could never have been
     valid.
     """
-    meant = forms.as_filed(asked.form, tx.item(filed.item, filed.item_version).validator)
+    meant = validation.as_filed(asked.form, tx.item(filed.item, filed.item_version).validator)
     named, declared = attachment_rules.require_named(asked.documents), require_codes(asked.declarations)
-    return digest == digest_of(asked.item, forms.require_storable(meant, "/form"), named, asked.consents, declared)
+    return digest == digest_of(asked.item, validation.require_storable(meant, "/form"), named, asked.consents, declared)
 
 
 def require_repeat(filing: Filing, found: tuple[AnyCase, bytes] | None) -> AnyCase:

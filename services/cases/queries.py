@@ -10,12 +10,17 @@ from contracts import access
 from contracts.actors import Actor
 from contracts.doubts import find_doubts
 from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
-from services.cases import looks, store
+from services.cases import access_log, store
+from services.cases.applicant_contact.queries import call_view
 from services.cases.attachments import store as attachments
 from services.cases.attachments.access import is_shown
-from services.cases.attachments.moving import may_move
+from services.cases.attachments.move_file import may_move
+from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
+from services.cases.casework import notes, staff
 from services.cases.catalogue.model import ServiceItem
+from services.cases.consultations import queries as opinions
+from services.cases.consultations.commands import may_ask
 from services.cases.cross_region import issuers
 from services.cases.cross_region.contacts import contacts_of_case
 from services.cases.cross_region.views import cross_region_view, offices_view
@@ -25,28 +30,24 @@ from services.cases.declarations import store as declarations
 from services.cases.declarations.domain import Declaration
 from services.cases.documents import outstanding
 from services.cases.documents.views import documents_view
+from services.cases.duplicate_claims import queries as repeats
 from services.cases.evidence.queries import evidence_of
 from services.cases.evidence.views import fetched_in
-from services.cases.handling import notes, staff
 from services.cases.joint import queries as joint
-from services.cases.named import named_view
-from services.cases.opinions import queries as opinions
-from services.cases.opinions.commands import may_ask
-from services.cases.reaching.queries import call_view
-from services.cases.repeats import queries as repeats
 from services.cases.results import photos
 from services.cases.results import queries as result_queries
-from services.cases.taking_back import queries as taking_back
-from services.cases.texts import queries as standard_texts
+from services.cases.second_officer_confirmation import queries as taking_back
+from services.cases.standard_texts import queries as standard_texts
 from services.cases.transaction import Transaction
-from services.cases.undoing.undoable import find_undoable
+from services.cases.undo_entry.undoable import find_undoable
 from services.cases.views import case_view, entry_view, promise_view, readable
-from services.cases.work import acting, deciding, people, requests, states
-from services.cases.work.case import Case
-from services.cases.work.procedure import Procedure
-from services.cases.work.requests import Request
-from services.cases.work.situation import Missing
-from services.cases.work.states import AWAITING
+from services.cases.workflow import actions as acting
+from services.cases.workflow import correction_requests, decision_path, roles, states
+from services.cases.workflow.action_context import Missing
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import Request
+from services.cases.workflow.procedure import Procedure
+from services.cases.workflow.states import AWAITING
 
 
 def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
@@ -55,7 +56,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
     `purpose` is the reason that the reader gives, if any.
     """
     case, form, numbers, *_ = _require_visible(tx, number)
-    looks.note(tx, case, access.CASE, purpose)
+    access_log.note(tx, case, access.CASE, purpose)
     staff.remember_system(tx)
     told = {"repeats": repeats.list_repeats(tx, case, form), "doubts": _doubts(tx, case, form)}
     more: dict[str, Any] = told | staff.told_to_system(case, tx.actor) | {"references": numbers}
@@ -67,7 +68,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
 
 def _doubts(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
     """Return the answers that cannot be true. Only staff and programs of the case's departments get any."""
-    if {*states.STAFF, states.PROGRAM}.isdisjoint(people.parts_of(tx.actor, case)):
+    if {*states.STAFF, states.PROGRAM}.isdisjoint(roles.parts_of(tx.actor, case)):
         return []
     return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
 
@@ -75,7 +76,7 @@ def _doubts(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[s
 def get_history(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
     """Return the history of a case. The access is logged if the reader is not the applicant."""
     case = _require_visible(tx, number).case
-    looks.note(tx, case, access.HISTORY, purpose)
+    access_log.note(tx, case, access.HISTORY, purpose)
     entries = readable(store.load_history(tx.session, number), tx.actor)
     askers = taking_back.askers_of(tx, case, entries)
     names = _names_in(tx, case, entries, askers.values())
@@ -88,7 +89,7 @@ def list_notes(tx: Transaction, number: str, purpose: str | None = None) -> dict
     case = _require_visible(tx, number).case
     if not notes.may_read(tx.actor, case):
         raise NotPermitted("list_notes")
-    looks.note(tx, case, access.CASE, purpose)
+    access_log.note(tx, case, access.CASE, purpose)
     return {"items": notes.notes_for(tx, case)}
 
 
@@ -113,16 +114,16 @@ def get_case_file(
     """
     found = _require_visible(tx, number, tells=tells)
     case, form = found.case, found.form
-    looks.note(tx, case, access.CASE, purpose)
+    access_log.note(tx, case, access.CASE, purpose)
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
-    asked, named = requests.requests_in(rows), requests.named_first(rows)
+    asked, named = correction_requests.requests_in(rows), correction_requests.named_first(rows)
     actions = result_queries.allowed_actions(tx, case, item.procedure, named)
     askers, waiting = taking_back.askers_of(tx, case, rows), taking_back.waiting_of(tx, case)
     asked_about = opinions.list_for(tx, case) if found.has_opinions else []
     others = [*askers.values(), *([waiting.asked_by] if waiting else []), *opinions.people_in(asked_about)]
     names = _names_in(tx, case, rows, others)
-    undone, undoable = requests.undone_in(rows), find_undoable(case, rows, tx.actor)
+    undone, undoable = correction_requests.undone_in(rows), find_undoable(case, rows, tx.actor)
     history = [
         entry_view(entry, names, askers) | _agent_of(entry, tx, case) | _undone_view(entry, undone)
         for entry in readable(rows, tx.actor)
@@ -221,7 +222,7 @@ def _documents(
     """
     attached = attachments.list_of_case(tx.session, tx.seals.files, found.case.number) if found.has_files else []
     files = [each for each in attached if is_shown(tx, each)]
-    demanded, seen = requests.documents_demanded(history), requests.documents_seen(history)
+    demanded, seen = correction_requests.documents_demanded(history), correction_requests.documents_seen(history)
     return documents_view(described, files, declared, demanded, seen, fetched)
 
 
@@ -239,11 +240,11 @@ def _asked_again(
 def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Collection[str]) -> dict[str, str]:
     """Return the known names of the reader's colleagues who have the case or have worked on it. The names of the
     systems that they used, and of the accounts in `others`, are included."""
-    if not set(people.parts_of(tx.actor, case)) & set(states.STAFF):
+    if not set(roles.parts_of(tx.actor, case)) & set(states.STAFF):
         return {}
     # leave out entries of applicants, because an officer may also have acted for the applicant
     worked = [row.actor_subject for row in history if row.actor in states.STAFF]
-    return staff.names_of(tx, (case.assignee, *others, *worked, *map(people.system_of, worked)))
+    return staff.names_of(tx, (case.assignee, *others, *worked, *map(roles.system_of, worked)))
 
 
 def _for_staff(
@@ -262,7 +263,7 @@ def _for_staff(
     decisions that are possible in one go.
     """
     case, form = found.case, found.form
-    if not set(people.parts_of(tx.actor, case)) & set(states.STAFF):
+    if not set(roles.parts_of(tx.actor, case)) & set(states.STAFF):
         return {
             "choices": {},
             "notes": [],
@@ -287,7 +288,9 @@ def _for_staff(
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),
-        "decisions": [name for name in deciding.DECISIONS if deciding.acts_to(name, tx.actor, case, item.procedure)],
+        "decisions": [
+            name for name in decision_path.DECISIONS if decision_path.acts_to(name, tx.actor, case, item.procedure)
+        ],
     }
 
 
@@ -299,9 +302,9 @@ def _require_visible(tx: Transaction, number: str, *, tells: bool = False) -> st
     found = store.load_to_show(tx.session, number) if is_case_number(number) else None
     if found is None:
         raise NotFound("case", number)
-    if tells and not people.parts_of(tx.actor, found.case):
-        refusal = people.refusal_to_stranger(tx.actor, found.case, "get_case_file")
+    if tells and not roles.parts_of(tx.actor, found.case):
+        refusal = roles.refusal_to_stranger(tx.actor, found.case, "get_case_file")
         is_elsewhere = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
         raise NotPermitted(*refusal.args, ELSEWHERE) if is_elsewhere else refusal
-    people.require_visible(tx.actor, found.case)
+    roles.require_visible(tx.actor, found.case)
     return found

@@ -17,64 +17,64 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
-from services.cases import commands, joined_accounts, names, own_data, queries
+from services.cases import account_merge, code_labels, commands, personal_data_export, queries
+from services.cases.applicant_contact import commands as reaching
+from services.cases.applicant_contact.service import ReachingEntrypoints
 from services.cases.application import Application
 from services.cases.appointments.service import AppointmentEntrypoints
 from services.cases.attachments import commands as attachments
 from services.cases.attachments.service import AttachmentEntrypoints
 from services.cases.base import CATALOGUE, rpc_in_transaction
-from services.cases.catalogue import guide, listing
-from services.cases.catalogue.live import LOOK_SECONDS
+from services.cases.case_systems.service import SystemEntrypoints
+from services.cases.casework import deadline_timers, notes, staff, staff_departure
+from services.cases.catalogue import home_page, listing
+from services.cases.catalogue.cache import LOOK_SECONDS
 from services.cases.catalogue.model import Filter
+from services.cases.consultations import commands as opinions
+from services.cases.consultations.service import OpinionEntrypoints
 from services.cases.cross_region import issuers
 from services.cases.cross_region.contacts import contacts_of
-from services.cases.declarations import checking as declaration_checks
 from services.cases.declarations import domain as declaration_rules
+from services.cases.declarations import verification as declaration_checks
 from services.cases.declarations.service import DeclarationEntrypoints
 from services.cases.documents import joint as joint_documents
 from services.cases.documents.service import DocumentEntrypoints
-from services.cases.drafts import confirming, starting
+from services.cases.drafts import quick_filing, start_page
 from services.cases.drafts.service import DraftEntrypoints
+from services.cases.duplicate_claims.service import RepeatEntrypoints
 from services.cases.evidence import commands as evidence_commands
-from services.cases.evidence import offering
-from services.cases.evidence.case import LIMIT as EVIDENCE_LIMIT
+from services.cases.evidence import fetchable_documents
+from services.cases.evidence.case_events import LIMIT as EVIDENCE_LIMIT
 from services.cases.evidence.service import EvidenceEntrypoints
-from services.cases.fairness.service import FairnessEntrypoints
-from services.cases.handling import leaving, notes, staff, timing
+from services.cases.failed_searches import buffer
+from services.cases.failed_searches.service import SearchEntrypoints
 from services.cases.joint.service import JointEntrypoints
-from services.cases.lists import assigning, next_case, worklist
+from services.cases.lists import bulk_assignment, next_case, worklist
 from services.cases.lists.service import ListEntrypoints
-from services.cases.mending.service import MendingEntrypoints
 from services.cases.officials.service import OfficialEntrypoints
-from services.cases.opinions import commands as opinions
-from services.cases.opinions.service import OpinionEntrypoints
 from services.cases.overview.service import OverviewEntrypoints
 from services.cases.partners.views import hide_ratings
 from services.cases.prefilling.queries import get_known_answers
 from services.cases.prefilling.service import PrefillingEntrypoints
 from services.cases.progress.service import ProgressEntrypoints
-from services.cases.reaching import commands as reaching
-from services.cases.reaching.service import ReachingEntrypoints
 from services.cases.references.commands import add_reference
 from services.cases.references.domain import require_reference
 from services.cases.registries.metrics import registry_question_oldest_seconds
 from services.cases.reminders.service import ReminderEntrypoints
-from services.cases.repeats.service import RepeatEntrypoints
-from services.cases.results import joining
+from services.cases.reports.fairness.service import FairnessEntrypoints
+from services.cases.reports.findings.service import MendingEntrypoints
+from services.cases.reports.statistics.service import StatisticsEntrypoints
+from services.cases.results import account_merge as joining
 from services.cases.results import metrics as seals
 from services.cases.results.service import ResultEntrypoints
-from services.cases.searches import collecting
-from services.cases.searches.service import SearchEntrypoints
+from services.cases.second_officer_confirmation.service import TakingBackEntrypoints
 from services.cases.sources import store as sources
-from services.cases.statistics.service import StatisticsEntrypoints
-from services.cases.systems.service import SystemEntrypoints
-from services.cases.taking_back.service import TakingBackEntrypoints
-from services.cases.texts.service import StandardTextEntrypoints
-from services.cases.undoing.service import UndoingEntrypoints
+from services.cases.standard_texts.service import StandardTextEntrypoints
+from services.cases.undo_entry.service import UndoingEntrypoints
 from services.cases.webhooks.service import WebhookEntrypoints
-from services.cases.work import people
+from services.cases.workflow import roles
 
-LIMITS = (timing.CLOCK, declaration_checks.LIMIT, EVIDENCE_LIMIT)
+LIMITS = (deadline_timers.CLOCK, declaration_checks.LIMIT, EVIDENCE_LIMIT)
 """The scheduled events of limits that are counted in working days."""
 
 
@@ -133,18 +133,18 @@ class CasesService(
         answer = listing.list_items(self.catalogue, q, wanted, cursor, limit, facets)
         # only the search page asks for facets. A message is also compared with the items, and nobody collects its text
         if q and facets and not cursor and wanted == Filter():
-            collecting.note(q, answer)
+            buffer.note(q, answer)
         return answer
 
     @rpc
     def get_guide(self) -> dict[str, Any]:
         """Return what the home page shows everybody (`catalogue.guide`)."""
-        return guide.guide(self.catalogue, guide.POPULAR.current(self.database))
+        return home_page.guide(self.catalogue, home_page.POPULAR.current(self.database))
 
     @rpc
     def get_offered_at(self, channel: str) -> dict[str, Any]:
         """Return the items that can be filed at a channel, the ones filed most often first (`catalogue.guide`)."""
-        return guide.offered_at(self.catalogue, guide.POPULAR.current(self.database), channel)
+        return home_page.offered_at(self.catalogue, home_page.POPULAR.current(self.database), channel)
 
     @rpc
     def get_item(self, code: str, version: int | None = None) -> dict[str, Any]:
@@ -159,7 +159,7 @@ class CasesService(
             with self.transaction() as tx:
                 item = tx.item(code, version)
         described = joint_documents.shown(catalogue, item)
-        described = offering.with_fetched(self.transaction, catalogue, described)
+        described = fetchable_documents.with_fetched(self.transaction, catalogue, described)
         return declaration_rules.described(described) | {
             **issuers.shown_name(self._places, item, item.region),
             "region_name": self._places.name_of(item.region),
@@ -179,8 +179,8 @@ class CasesService(
         """
         described = self.get_item(item)
         with self.transaction() as tx:
-            start = {"item": described} | starting.get_start(tx, item, account, answers or {})
-            start["registers"] = confirming.registers_of(tx, self.catalogue.get(item))
+            start = {"item": described} | start_page.get_start(tx, item, account, answers or {})
+            start["registers"] = quick_filing.registers_of(tx, self.catalogue.get(item))
             return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})
 
     @rpc
@@ -239,7 +239,7 @@ class CasesService(
         Raise what `submit_for_applicant` would raise. The gateway calls this before `identity` compares the applicant's
         name with their `document_number`, so that a refused filing opens no account and reveals nothing about a person.
         """
-        people.require_partner(self.actor)
+        roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [document_number] if document_number else [])
         asked = Application(item, form, None, item_version, documents, consents, declarations)
         with self.transaction() as tx:
@@ -277,7 +277,7 @@ class CasesService(
 
         `applicant` and `account` are the answer of `identity.identify_for_partner`. The result has a `progress_link`.
         """
-        people.require_partner(self.actor)
+        roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [number for _, number in account["documents"]])
         asked = Application(item, form, None, item_version, documents, consents, declarations)
         with self.transaction() as tx:
@@ -315,10 +315,10 @@ class CasesService(
         with self.transaction(account=account) as tx:
             return commands.submit_draft(tx, id, **said, seen=seen or ())
 
-    list_own_cases = rpc_in_transaction(own_data.list_own_cases)
-    list_own_drafts = rpc_in_transaction(own_data.list_own_drafts)
-    list_own_waiting = rpc_in_transaction(own_data.list_own_waiting)
-    discard_own_drafts = rpc_in_transaction(own_data.discard_own_drafts)
+    list_own_cases = rpc_in_transaction(personal_data_export.list_own_cases)
+    list_own_drafts = rpc_in_transaction(personal_data_export.list_own_drafts)
+    list_own_waiting = rpc_in_transaction(personal_data_export.list_own_waiting)
+    discard_own_drafts = rpc_in_transaction(personal_data_export.discard_own_drafts)
 
     @rpc
     def get_case(self, number: str, purpose: str | None = None) -> dict[str, Any]:
@@ -363,7 +363,7 @@ class CasesService(
             return hide_ratings(tx, commands.act_or_decide(tx, number, action, **said, idempotency_key=idempotency_key))
 
     list_work = rpc_in_transaction(worklist.list_work)
-    assign_cases = rpc_in_transaction(assigning.assign_cases)
+    assign_cases = rpc_in_transaction(bulk_assignment.assign_cases)
     get_next_work = rpc_in_transaction(next_case.get_next_work)
     take_next_work = rpc_in_transaction(next_case.take_next_work)
 
@@ -387,7 +387,7 @@ class CasesService(
         halls: list[str] | None = None,
     ) -> dict[str, dict[str, dict[str, str]]]:
         """Return the names of places and service items that other services know by their codes."""
-        return names.get_names(self.catalogue, self._places, departments, regions, items, halls)
+        return code_labels.get_names(self.catalogue, self._places, departments, regions, items, halls)
 
     @rpc
     def list_places(self, department: str) -> dict[str, dict[str, dict[str, str]]]:
@@ -395,7 +395,7 @@ class CasesService(
 
         Officers at a region's hall only get the places in their region.
         """
-        return names.list_places(self._places, department, self.actor.region)
+        return code_labels.list_places(self._places, department, self.actor.region)
 
     @rpc
     def trigger_event(self, subscription: str, event_type: str) -> dict[str, Any]:
@@ -425,20 +425,20 @@ class CasesService(
         elif name == EVIDENCE_LIMIT:
             evidence_commands.count_anew(tx, due)
         else:
-            timing.count_anew(tx, due.key)
+            deadline_timers.count_anew(tx, due.key)
 
-    @on_due(timing.CLOCK)
+    @on_due(deadline_timers.CLOCK)
     def on_clock(self, session: Session, due: Due) -> None:
         tx = self.within(session)
-        ended = timing.pass_time(tx, due)
+        ended = deadline_timers.pass_time(tx, due)
         if ended:
             evidence_commands.follow(tx, ended)
             opinions.follow(tx, ended)
             reaching.follow_clock(tx, ended)
 
-    @on_due(timing.RECOUNT)
+    @on_due(deadline_timers.RECOUNT)
     def on_recount(self, session: Session, due: Due) -> None:
-        timing.recount_former(self.within(session), due)
+        deadline_timers.recount_former(self.within(session), due)
 
     @timer(interval=LOOK_SECONDS, wakes_on="catalogue_revision")
     def refresh_catalogue(self) -> None:
@@ -452,19 +452,19 @@ class CasesService(
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
-        leaving.give_back(self.within(session), staff_posts.take(session, envelope))
+        staff_departure.give_back(self.within(session), staff_posts.take(session, envelope))
 
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
-        leaving.give_back(self.within(session), due.key)
+        staff_departure.give_back(self.within(session), due.key)
 
     @on_event("accounts.joined", at_once=True)
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
-        joining.settle(self.within(session), joined_accounts.join_accounts(session, envelope))
+        joining.settle(self.within(session), account_merge.join_accounts(session, envelope))
 
-    @on_due(joined_accounts.AGAIN)
+    @on_due(account_merge.AGAIN)
     def on_accounts_joined_again(self, session: Session, due: Due) -> None:
-        joined_accounts.join_again(session, due)
+        account_merge.join_again(session, due)
         joining.settle(self.within(session), due.data["account"])
 
     @on_event("rating.given", "rating.changed")

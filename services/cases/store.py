@@ -43,8 +43,8 @@ from chassis.messaging import outbox
 from contracts.actors import Actor
 from contracts.events import DocumentsUndone
 from services.cases.catalogue.model import ServiceItem
-from services.cases.work.case import Case, Change
-from services.cases.work.states import OPEN
+from services.cases.workflow.case import Case, Change
+from services.cases.workflow.states import OPEN
 
 metadata = MetaData()
 
@@ -154,7 +154,7 @@ _LOAD_TO_SHOW = Prepared(
 )
 # this lock does not block new rows that only refer to the case, such as files
 _LOCK = _LOAD.with_for_update(key_share=True)
-# also loads the case's row of the schedule (`handling/timing.py`), because one statement is cheaper than two
+# also loads the case's row of the schedule (`casework/deadline_timers.py`), because one statement is cheaper than two
 _LOCK_WITH_CLOCK = _LOAD.add_columns(
     literal_column("(SELECT data FROM schedule WHERE name = 'case-clock' AND key = cases.number)")
 ).with_for_update(key_share=True)

@@ -14,11 +14,11 @@ from typing import Any, Self
 from chassis.db.database import Session
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from contracts.actors import Actor
-from services.cases.catalogue.live import VERSIONS
+from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
-from services.cases.seals import Seals
-from services.cases.work.clock import RULES, Rules
+from services.cases.encryption import Seals
+from services.cases.workflow.deadlines import RULES, Rules
 
 Open = Callable[[], AbstractContextManager["Transaction"]]
 """A function that opens a separate transaction, for work that must not run in the current one."""

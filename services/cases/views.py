@@ -11,10 +11,10 @@ from chassis.domain.working_days import Calendar
 from contracts.actors import Actor
 from contracts.encounters import tells_opinion
 from services.cases.catalogue.model import Catalogue
-from services.cases.work.case import Case
-from services.cases.work.clock import answer_day, due_state
-from services.cases.work.people import is_partner, system_of
-from services.cases.work.states import STAFF
+from services.cases.workflow.case import Case
+from services.cases.workflow.deadlines import answer_day, due_state
+from services.cases.workflow.roles import is_partner, system_of
+from services.cases.workflow.states import STAFF
 
 
 def case_view(case: Case, catalogue: Catalogue) -> dict[str, Any]:

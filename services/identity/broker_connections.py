@@ -22,7 +22,7 @@ import httpx2
 from chassis.observability import dependency_health
 from chassis.util import clock
 from services.identity import metrics
-from services.identity.broker import Connection, Consumer, Management
+from services.identity.broker_management import Connection, Consumer, Management
 from services.identity.clients.domain import Client
 
 log = logging.getLogger(__name__)

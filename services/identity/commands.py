@@ -14,30 +14,31 @@ from chassis.db import deduplication
 from chassis.db.database import Database, Session
 from contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo, platform_clients, store
+from services.identity.account_creation import register_account, require_own_name
+from services.identity.account_recovery import store as recovery_store
 from services.identity.accounts.domain import DemoDataInProduction
 from services.identity.assurance import CHECKED
+from services.identity.auth_factors import store as factor_store
 from services.identity.clients.domain import Client, require_valid_client
-from services.identity.codes import store as code_store
-from services.identity.device import store as device_store
-from services.identity.factors import store as factor_store
+from services.identity.counter_presence import store as presence_store
+from services.identity.device_flow import store as device_store
+from services.identity.encryption import hash_secret, new_secret
+from services.identity.form_recovery import store as unsent_store
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.limits import store as limit_store
 from services.identity.mandate_requests import store as request_store
-from services.identity.oauth import keys, registration_store
+from services.identity.oauth import signing_keys
 from services.identity.oauth import store as oauth_store
-from services.identity.oauth.client_keys import ClientKeysInvalid, usable_keys
+from services.identity.oauth.clients import registration_store
+from services.identity.oauth.clients.client_keys import ClientKeysInvalid, usable_keys
+from services.identity.otp import store as code_store
 from services.identity.persons import registration_store as registrations_under_way
-from services.identity.presence import store as presence_store
-from services.identity.recovery import store as recovery_store
-from services.identity.registering import register_account, require_own_name
-from services.identity.sealing import hash_secret, new_secret
+from services.identity.rate_limits import store as limit_store
 from services.identity.security_notices import store as notice_store
 from services.identity.sessions import commands as sessions
 from services.identity.transaction import Call, Transaction
-from services.identity.unsent_forms import store as unsent_store
 from services.identity.upstreams import store as upstream_store
-from services.identity.web_sessions import visits
+from services.identity.web_sessions import counter_visits
 
 
 def add_client(session: Session, client: Client) -> None:
@@ -148,12 +149,12 @@ _REMOVERS = (
     notice_store.remove_expired,
     request_store.remove_expired,
     presence_store.remove_expired,
-    visits.remove_expired,
+    counter_visits.remove_expired,
     registrations_under_way.remove_expired,
     unsent_store.remove_expired,
     upstream_store.remove_expired,
     sessions.remove_old_notices,
-    keys.remove_retired,
+    signing_keys.remove_retired,
     deduplication.prune,
 )
 

@@ -10,8 +10,8 @@ from chassis.crypto.encryption import derive
 from chassis.db.rate_limits import Bucket, Rule, subscriber
 from chassis.util import readable_codes, request_context
 from contracts import typed
+from services.identity.encryption import Seal
 from services.identity.identifiers.vault import Vault
-from services.identity.sealing import Seal
 
 _CODES = "one-time-codes"
 _NOTICES = "onehall.identity.security-notices"

@@ -17,30 +17,30 @@ from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import NotPermitted, ServiceUnavailable
-from services.identity import broker_rights, commands, metrics, queries
-from services.identity.access_log.service import AccessLogEntrypoints
-from services.identity.broker import Management
+from services.identity import broker_permissions, commands, metrics, queries
+from services.identity.access_disputes.service import LookReportEntrypoints
+from services.identity.account_recovery.service import RecoveryEntrypoints
+from services.identity.audit_log.service import AccessLogEntrypoints
+from services.identity.auth_factors.service import FactorEntrypoints
 from services.identity.broker_connections import ConnectionCloser
-from services.identity.codes.service import CodeEntrypoints
-from services.identity.endpoints.service import EndpointEntrypoints
-from services.identity.factors.service import FactorEntrypoints
-from services.identity.look_reports.service import LookReportEntrypoints
+from services.identity.broker_management import Management
+from services.identity.counter_presence.service import PresenceEntrypoints
+from services.identity.form_recovery.service import UnsentFormEntrypoints
+from services.identity.login.service import SignInEntrypoints
 from services.identity.mandate_requests.service import MandateRequestEntrypoints
 from services.identity.mandates.service import MandateEntrypoints
 from services.identity.notices import store as notices
 from services.identity.oauth.service import ProtocolEntrypoints
+from services.identity.otp.service import CodeEntrypoints
 from services.identity.person_search.service import PersonSearchEntrypoints
 from services.identity.persons.service import PersonEntrypoints
-from services.identity.postal.service import PostalEntrypoints
-from services.identity.presence.service import PresenceEntrypoints
-from services.identity.recovery.service import RecoveryEntrypoints
+from services.identity.postal_addresses.service import PostalEntrypoints
+from services.identity.push_endpoints.service import EndpointEntrypoints
 from services.identity.security_notices.service import NoticeEntrypoints
 from services.identity.sessions.service import SessionEntrypoints
 from services.identity.settings import IdentitySettings
-from services.identity.signing_in.service import SignInEntrypoints
 from services.identity.staff.service import StaffEntrypoints
-from services.identity.unsent_forms.service import UnsentFormEntrypoints
-from services.identity.upstreams import buttons
+from services.identity.upstreams import login_buttons
 from services.identity.web_sessions.service import WebSessionEntrypoints
 
 
@@ -88,7 +88,7 @@ class IdentityService(
     def measure_waiting(self, session: Session) -> None:
         super().measure_waiting(session)
         seen = notices.look(session)
-        buttons.know(seen.upstreams)
+        login_buttons.know(seen.upstreams)
         metrics.logout_notice_oldest_seconds.set((clock.now() - seen.oldest).total_seconds() if seen.oldest else 0)
 
     @rpc
@@ -117,4 +117,4 @@ class IdentityService(
 
     @timer(interval=scaled(60))
     def judge_broker_rights(self) -> None:
-        broker_rights.look(self.settings.broker_management_url.get_secret_value(), self.settings.vhost)
+        broker_permissions.look(self.settings.broker_management_url.get_secret_value(), self.settings.vhost)

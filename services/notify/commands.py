@@ -36,8 +36,10 @@ from contracts.events import (
     WorkShared,
 )
 from services.notify import store
-from services.notify.choices import commands as choices
-from services.notify.choices.topics import (
+from services.notify.domain import DEFAULT_CHANNELS, INBOX, NEWS_CHANNELS
+from services.notify.locales import LOCALES
+from services.notify.preferences import commands as choices
+from services.notify.preferences.topics import (
     APPOINTMENT_MADE,
     APPOINTMENT_MOVED,
     APPOINTMENT_OFF,
@@ -46,8 +48,6 @@ from services.notify.choices.topics import (
     REOPENED_REVOKED,
     REVOKED_RESTORED,
 )
-from services.notify.domain import DEFAULT_CHANNELS, INBOX, NEWS_CHANNELS
-from services.notify.locales import LOCALES
 from services.notify.settings import DEFAULT_ZONE
 
 JOINT_FILINGS: Final = uuid.UUID("0c1f4a52-7f3b-4d0e-9a6e-52c1f0d7b3a8")

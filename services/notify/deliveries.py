@@ -8,8 +8,8 @@ from typing import Final, NamedTuple
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.notify.choices.topics import DIGEST, ENDED_BY, PROGRESS, URGENT_LETTERS, events_of
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS, FALLBACKS, MAIL
+from services.notify.preferences.topics import DIGEST, ENDED_BY, PROGRESS, URGENT_LETTERS, events_of
 
 PENDING, SENT, FAILED = "pending", "sent", "failed"
 

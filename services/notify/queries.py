@@ -13,10 +13,10 @@ from uuid import UUID
 from chassis.db.database import Session
 from contracts import security
 from contracts.errors import InvalidInput
-from services.notify import store, told
+from services.notify import store, template_versions
 from services.notify.locales import LOCALES
-from services.notify.told import Said
-from services.notify.wording import ItemNames, Standing, Text, Topic, render
+from services.notify.rendering import ItemNames, Standing, Text, Topic, render
+from services.notify.template_versions import Said
 
 _LARGEST_PAGE = 100
 
@@ -38,7 +38,9 @@ def list_inbox(session: Session, recipient: str, cursor: str | None, limit: int)
     shown = rows[:size]
     after = None if is_last else write_cursor(rows[size - 1].at, rows[size - 1].id)
     # leave out a message whose event has no wording yet, so that the rest of the inbox can be shown
-    told_of = [(row, said) for row, said in zip(shown, told.find(session, shown), strict=True) if said is not None]
+    told_of = [
+        (row, said) for row, said in zip(shown, template_versions.find(session, shown), strict=True) if said is not None
+    ]
     return InboxPage([row for row, _ in told_of], [said for _, said in told_of], after)
 
 

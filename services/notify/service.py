@@ -14,18 +14,28 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from contracts.envelope import Envelope
-from services.notify import callbacks, commands, invitations, metrics, queries, reached, receipts, threads, tracking
+from services.notify import (
+    commands,
+    delivery_receipts,
+    delivery_tracking,
+    inbox_threads,
+    metrics,
+    queries,
+    rating_invitations,
+    reach_reports,
+    receipt_callbacks,
+)
 from services.notify.bulletins.service import BulletinEntrypoints
-from services.notify.choices import commands as choices
-from services.notify.choices import digests, topics
-from services.notify.directory import directory_of
+from services.notify.custom_templates.service import TextEntrypoints
+from services.notify.directory_client import directory_of
 from services.notify.escalations import commands as escalations
 from services.notify.escalations import digests as escalation_digests
 from services.notify.escalations.digests import Mornings
 from services.notify.letters import queries as letters
 from services.notify.letters.service import LetterEntrypoints
+from services.notify.preferences import commands as choices
+from services.notify.preferences import digests, topics
 from services.notify.sender.store import count_pending
-from services.notify.texts.service import TextEntrypoints
 
 
 class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
@@ -85,7 +95,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @timer(interval=15)
     def report_reached(self) -> bool:
-        return reached.report_changes(self.database, directory_of(self.settings).report_reached)
+        return reach_reports.report_changes(self.database, directory_of(self.settings).report_reached)
 
     @on_event(*topics.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
@@ -135,21 +145,21 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         read."""
         recipient = commands.require_subject(self.actor, "read_inbox")
         with self.database.transaction() as session:
-            page = threads.open_inbox(session, recipient, cursor, limit)
+            page = inbox_threads.open_inbox(session, recipient, cursor, limit)
         directory = directory_of(self.settings)
-        return threads.present_threads(page, directory.item_names, self.settings.base_url, directory.helpers_of)
+        return inbox_threads.present_threads(page, directory.item_names, self.settings.base_url, directory.helpers_of)
 
     @rpc
     def get_unread(self) -> int:
         recipient = commands.require_subject(self.actor, "read_inbox")
         with self.database.transaction() as session:
-            return threads.count_unread(session, recipient)
+            return inbox_threads.count_unread(session, recipient)
 
     @rpc
     def mark_all_read(self) -> None:
         recipient = commands.require_subject(self.actor, "read_inbox")
         with self.database.transaction() as session:
-            threads.mark_all_read(session, recipient)
+            inbox_threads.mark_all_read(session, recipient)
 
     @rpc
     def mark_read(self, id: str) -> None:  # noqa: A002 - the name on the wire
@@ -159,18 +169,18 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
     @rpc
     def list_deliveries(self, number: str, case: dict[str, Any] | None = None) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return tracking.list_of_case(session, self.actor, number, case)
+            return delivery_tracking.list_of_case(session, self.actor, number, case)
 
     @rpc
     def settle_receipts(self, provider: str, secret: str, reported: list[dict[str, Any]]) -> bool:
         """Save receipts that a provider has posted to the gateway. Return True if the gateway should send them once
         more, because the sender has not saved yet which messages they are about."""
-        callbacks.require_secret(secret, callbacks.secret_of(provider, self.settings))
-        received = callbacks.read(provider, reported)
+        receipt_callbacks.require_secret(secret, receipt_callbacks.secret_of(provider, self.settings))
+        received = receipt_callbacks.read(provider, reported)
         with self.database.transaction() as session:
-            changed = receipts.settle(session, received)
-            early = receipts.find_early(session, received)
-        receipts.report(changed)
+            changed = delivery_receipts.settle(session, received)
+            early = delivery_receipts.find_early(session, received)
+        delivery_receipts.report(changed)
         return bool(early)
 
     @rpc
@@ -179,27 +189,29 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         rates this case. Return None if there was no such invitation."""
         days = self.settings.rating_reply_days
         with self.database.transaction() as session:
-            return invitations.find_invitation(session, self.actor, recipient, provider, replied_at, days)
+            return rating_invitations.find_invitation(session, self.actor, recipient, provider, replied_at, days)
 
     @rpc
     def list_given_up(self) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return tracking.list_given_up(session, self.actor) | {"letters": letters.list_late(session, self._late())}
+            return delivery_tracking.list_given_up(session, self.actor) | {
+                "letters": letters.list_late(session, self._late())
+            }
 
     @rpc
     def retry_deliveries(self, ids: list[str]) -> int:
         with self.database.transaction() as session:
-            return tracking.retry_given_up(session, self.actor, ids)
+            return delivery_tracking.retry_given_up(session, self.actor, ids)
 
     @timer(interval=3600, ends_things=True)
     def prune_deliveries(self) -> None:
-        tracking.prune(self.database, self.settings.delivery_days)
+        delivery_tracking.prune(self.database, self.settings.delivery_days)
 
     def measure_waiting(self, session: Session) -> None:
         super().measure_waiting(session)
         _, oldest_seconds = count_pending(session)
         metrics.deliveries_oldest_seconds.set(oldest_seconds)
-        metrics.deliveries_given_up.set(tracking.count_given_up(session))
+        metrics.deliveries_given_up.set(delivery_tracking.count_given_up(session))
 
     @timer(interval=600)
     def measure_letters(self) -> None:

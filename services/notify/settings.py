@@ -6,8 +6,8 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import PathSecret, RpcSettings, TimeZone
 from chassis.domain.deadline_settings import CalendarFile
-from services.notify.api import ApiSettings
-from services.notify.post_settings import PostSettings
+from services.notify.api_client import ApiSettings
+from services.notify.cross_post_settings import PostSettings
 
 DEFAULT_ZONE = "Asia/Shanghai"
 

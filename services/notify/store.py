@@ -30,11 +30,11 @@ from chassis.db.database import Session, at_end
 from chassis.db.prepared_statements import Prepared
 from chassis.util import request_context
 from contracts import security
-from services.notify import told
-from services.notify.choices import digests
-from services.notify.choices import store as choices
-from services.notify.choices.topics import ACTION, GATHERED, is_by_letter, topic_of
+from services.notify import template_versions
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS
+from services.notify.preferences import digests
+from services.notify.preferences import store as choices
+from services.notify.preferences.topics import ACTION, GATHERED, is_by_letter, topic_of
 
 CODE_MAIL = "code-mail"
 CODE_SMS = "code-sms"
@@ -67,7 +67,7 @@ messages = Table(
     Column("notice", Text),  # the id with which the owner can reject the change
     Column("department", Text),  # for escalations: the department that handles the case
     Column("text_version", Integer),  # of a text that operators have changed
-    Column("wording", Text),  # the version of the shipped text (`services.notify.told`)
+    Column("wording", Text),  # the version of the shipped text (`services.notify.template_versions`)
     Column("answer_by", Date),  # the last day for the answer, if it asks for one
     Column("is_helped", Boolean, nullable=False),  # whether somebody has acted for the recipient
 )
@@ -203,7 +203,7 @@ def tell(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
         "listed": choices.LISTED_MAIL,
         "gathered": choices.LISTED_WORK,
         "is_by_letter": is_by_letter(notice.event),
-        "wording": told.version_in_use(notice.event),
+        "wording": template_versions.version_in_use(notice.event),
         "correlation_id": request_context.correlation_id.get(),
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
@@ -288,7 +288,7 @@ def add_notice(session: Session, notice: Notice, change: str, alert: str, sends:
     event: dict[str, Any] = {"event_id": notice.event_id, "event": notice.event}
     if change != security.RECOVERY_LINK:
         row = event | {"recipient": notice.recipient, "at": notice.at, "change": change, "notice": alert}
-        row |= {"wording": told.version_in_use(notice.event, change)}
+        row |= {"wording": template_versions.version_in_use(notice.event, change)}
         session.execute(insert(messages).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
     for channel, recipient in sends:
         row = event | {"recipient": recipient, "channel": channel}

@@ -11,7 +11,7 @@ from contracts import typed
 from contracts.actors import Actor
 from contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
 from contracts.regions import is_competent
-from services.rating.opinion import GOOD
+from services.rating.rating_record import GOOD
 
 SCORES: Final = (1, 2, 3, 4, 5)
 """The scores that people can give, from very dissatisfied (1) to very satisfied (5)."""

@@ -5,16 +5,16 @@ from __future__ import annotations
 from typing import Any, Final
 
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from services.rating import domain, looks, store
+from services.rating import access_log, domain, store
 from services.rating.encounters import store as encounters
-from services.rating.encounters.of_department import may_read_rating
+from services.rating.encounters.department_queries import may_read_rating
 from services.rating.encounters.views import named_view
-from services.rating.matters import store as matters
-from services.rating.matters.domain import parties_of
 from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
 from services.rating.rectifications.store import find_of_case
+from services.rating.tickets import store as matters
+from services.rating.tickets.domain import parties_of
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
 
@@ -25,7 +25,7 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     rating = store.load_rating(tx.session, number) if domain.is_name(number) else None
     if rating is None or not domain.may_see(tx.actor, rating.department, rating.region, rating.applicant):
         raise NotFound("rating", number)
-    looks.note_rating(tx, number, rating.applicant, rating.department, rating.region)
+    access_log.note_rating(tx, number, rating.applicant, rating.department, rating.region)
     shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
     more = {
         "pictures": list_of_opinions(tx.session, [number]).get(number),
@@ -75,12 +75,12 @@ def _may_look(tx: Transaction, matter: str) -> bool:
     if known is not None:
         if not parties_of(tx.actor, known):
             return False
-        looks.note_matter(tx, known)
+        access_log.note_matter(tx, known)
         return True
     case = encounters.get_rated_case(tx.session, matter)
     if case is None:
         return may_read_rating(tx.session, tx.actor, matter)
     if not domain.may_see(tx.actor, case.department, case.region, case.applicant):
         return False
-    looks.note_rating(tx, case.number, case.applicant, case.department, case.region)
+    access_log.note_rating(tx, case.number, case.applicant, case.department, case.region)
     return True

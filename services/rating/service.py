@@ -10,22 +10,22 @@ from chassis.domain.calendars import published
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from contracts.envelope import Envelope
-from services.rating import defaults, nights, queries
+from services.rating import default_ratings, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
-from services.rating.encounters import closings
+from services.rating.encounters import closed_cases
 from services.rating.encounters import commands as encounter_commands
 from services.rating.encounters.service import EncounterEntrypoints
-from services.rating.figures.service import FigureEntrypoints
-from services.rating.matters import commands as matters
-from services.rating.matters import leaving
-from services.rating.matters import queries as matter_queries
-from services.rating.matters.domain import MESSAGE, RECTIFICATION
-from services.rating.messages import acting
+from services.rating.messages import actions
 from services.rating.messages.queries import SILENCE
 from services.rating.messages.service import MessageEntrypoints
 from services.rating.pictures.service import PictureEntrypoints
 from services.rating.rectifications.service import RectificationEntrypoints
-from services.rating.saying.service import SayingEntrypoints
+from services.rating.statistics.service import FigureEntrypoints
+from services.rating.tickets import commands as matters
+from services.rating.tickets import queries as matter_queries
+from services.rating.tickets import staff_departure
+from services.rating.tickets.domain import MESSAGE, RECTIFICATION
+from services.rating.topics.service import SayingEntrypoints
 
 KIND_OF_LIMIT = {matters.limit_of(kind): kind for kind in (MESSAGE, RECTIFICATION)}
 LIMITS = (*KIND_OF_LIMIT, SILENCE)
@@ -42,7 +42,7 @@ class RatingService(
 ):
     name = "rating"
 
-    rate_case = rpc_in_transaction(closings.rate_case)
+    rate_case = rpc_in_transaction(closed_cases.rate_case)
     get_work_counts = rpc_in_transaction(matter_queries.count_work)
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)
@@ -51,21 +51,21 @@ class RatingService(
     @on_event("case.closed")
     def on_case_closed(self, session: Session, envelope: Envelope) -> None:
         tx = self.within(session)
-        closings.invite_to_rate(tx, envelope)
+        closed_cases.invite_to_rate(tx, envelope)
         # do this last, because a rating also locks the row of the invitation before the encounter
         encounter_commands.keep_encounter(tx, envelope)
 
     @on_event("case.reopened")
     def on_case_reopened(self, session: Session, envelope: Envelope) -> None:
-        closings.wait_for_decision(self.within(session), envelope)
+        closed_cases.wait_for_decision(self.within(session), envelope)
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
-        leaving.give_back(self.within(session), staff_posts.take(session, envelope))
+        staff_departure.give_back(self.within(session), staff_posts.take(session, envelope))
 
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
-        leaving.give_back(self.within(session), due.key)
+        staff_departure.give_back(self.within(session), due.key)
 
     @timer(interval=deadline_recalculation.EVERY_SECONDS)
     def count_limits_anew(self) -> None:
@@ -78,18 +78,18 @@ class RatingService(
     def _count_anew(self, session: Session, name: str, due: Due) -> None:
         tx = self.within(session)
         if name == SILENCE:
-            acting.count_silence_anew(tx, matters.lock(tx, MESSAGE, due.key), due)
+            actions.count_silence_anew(tx, matters.lock(tx, MESSAGE, due.key), due)
         else:
             matters.count_anew(tx, KIND_OF_LIMIT[name], due)
 
-    @on_due(defaults.DEFAULT)
+    @on_due(default_ratings.DEFAULT)
     def on_default_due(self, session: Session, due: Due) -> None:
-        defaults.count_unrated(self.within(session), due)
+        default_ratings.count_unrated(self.within(session), due)
 
-    @on_due(closings.REMINDER)
+    @on_due(closed_cases.REMINDER)
     def on_reminder_due(self, session: Session, due: Due) -> None:
-        closings.remind_to_rate(self.within(session), due)
+        closed_cases.remind_to_rate(self.within(session), due)
 
-    @on_due(nights.NIGHT)
+    @on_due(nightly_jobs.NIGHT)
     def on_night(self, session: Session, due: Due) -> None:
-        nights.work(self.within(session), due)
+        nightly_jobs.work(self.within(session), due)

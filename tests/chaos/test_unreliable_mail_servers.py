@@ -13,8 +13,8 @@ from chassis.db.database import Database
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL
-from services.notify.sender.contents import News
-from services.notify.sender.outcomes import MOST_UNANSWERED
+from services.notify.sender.content_lookup import News
+from services.notify.sender.retry_policy import MOST_UNANSWERED
 from tests.post_office import Directory, MailServer, Office
 
 MAILS = 10_000

@@ -23,17 +23,17 @@ OTHER_KEYS = {
     # the only column of the result, or the last of those by which it is grouped
     "chassis/relay/replay_store.py": {"1"},
     "cli/doctor/hardening.py": {"1"},
-    "services/notify/bulletins/public.py": {"1"},
+    "services/notify/bulletins/public_search.py": {"1"},
     "services/cases/results/store.py": {"paper"},
-    "services/cases/statistics/evidence.py": {"paper"},
+    "services/cases/reports/statistics/evidence.py": {"paper"},
     "services/identity/mandates/store.py": {"principal"},
-    "services/rating/encounters/bursts.py": {"burst"},
+    "services/rating/encounters/burst_detection.py": {"burst"},
     # a key under another name
     "services/cases/joint_parts/store.py": {"part_entry"},
-    "services/cases/opinions/store.py": {"CAST[]"},
-    "services/notify/sender/refused_texts.py": {"2"},
+    "services/cases/consultations/store.py": {"CAST[]"},
+    "services/notify/sender/rejected_templates.py": {"2"},
     # the index in an array
-    "services/cases/taking_over/store.py": {"place"},
+    "services/cases/legacy_import/store.py": {"place"},
     "services/notify/deliveries.py": {"place"},
 }
 """Last columns that make an order unique, although they are in none of our keys."""

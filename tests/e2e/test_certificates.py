@@ -15,7 +15,7 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 from pypdf import PdfReader
 
-from services.cases.catalogue import files
+from services.cases.catalogue import yaml_loader
 from services.cases.results.domain import last_day
 from tests.accessibility import PHONE
 from tests.processes import wait_until
@@ -45,7 +45,7 @@ renewed at once."""
 
 @pytest.fixture(scope="module")
 def short_permit(onehall, platform, tmp_path_factory) -> str:
-    item = next(dict(each) for each in files.read_folder() if each["code"] == "residence-permit")
+    item = next(dict(each) for each in yaml_loader.read_folder() if each["code"] == "residence-permit")
     item |= {"code": SHORT, "version": 1, "conditions": [{"lacks": "short-card", "otherwise": item["name"]}]}
     # with a second item for its life event, the home page would no longer link to the residence permit
     item["themes"] = ["registration"]

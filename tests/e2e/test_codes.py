@@ -10,9 +10,9 @@ from sqlalchemy import select
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity.codes.commands import check_code, issue_code
-from services.identity.codes.domain import Recipient
 from services.identity.keys import Keys
+from services.identity.otp.commands import check_code, issue_code
+from services.identity.otp.domain import Recipient
 from services.identity.transaction import Call, Configuration
 from services.notify.store import deliveries
 from tests.processes import wait_until

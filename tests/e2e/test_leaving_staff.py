@@ -24,7 +24,7 @@ from onehall.local.fakes import external_logins, wecom
 from onehall.local.fakes.wecom import Colleague
 from onehall.local.platform import Platform
 from services.identity import demo_logins as demo
-from services.identity.notices.office_times import EVERY
+from services.identity.notices.staff_sync_scheduler import EVERY
 from tests.people import APP, People
 from tests.processes import wait_until
 from tests.variants import long

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity import registering
+from services.identity import account_creation
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
@@ -47,7 +47,7 @@ class Forgetful:
         keys = Keys(platform.environment["ONEHALL_COOKIE_KEY"])
         here = Configuration("local", platform.environment["ONEHALL_BASE_URL"])
         call = Call(Actor("", ""), now, here, lambda: keys, database, lambda function, *of: function(*of))
-        account = registering.register_account(call, account, own, LOST)
+        account = account_creation.register_account(call, account, own, LOST)
         with database.transaction() as session:
             persons.save(session, vault, account.subject, own, confirmed_at=now)
         database.dispose()

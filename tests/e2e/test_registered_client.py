@@ -21,7 +21,7 @@ from playwright.sync_api import Page, expect
 
 from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
-from services.identity.oauth.client_assertion import TYPE
+from services.identity.oauth.clients.client_assertion import TYPE
 from tests.accessibility import require_for_everybody
 from tests.processes import wait_until
 from tests.support.e2e.pages import browser, visiting  # noqa: F401 - a fixture

@@ -25,8 +25,8 @@ from chassis.domain.working_days import add_days, day_of, start_of
 from cli.demo.mailbox import KeptMails
 from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
-from services.cases.handling import timing
-from services.notify.choices.topics import OF_NOBODY, WORK_DIGEST
+from services.cases.casework import deadline_timers
+from services.notify.preferences.topics import OF_NOBODY, WORK_DIGEST
 from tests.case_systems import OFFICIAL, api_of, register_system
 from tests.chaos.faults import in_place_of
 from tests.command_line import standard_input
@@ -86,9 +86,9 @@ class Office:
         because other tests share it."""
         now = start_of(day) + timedelta(seconds=1)
         due = "SELECT key, due_at, data FROM schedule WHERE name = :name AND key = ANY (:numbers) AND due_at <= :now"
-        for number, due_at, data in self.ask("cases", due, name=timing.CLOCK, numbers=list(numbers), now=now):
+        for number, due_at, data in self.ask("cases", due, name=deadline_timers.CLOCK, numbers=list(numbers), now=now):
             with opened(self._databases["cases"], now=now, calendars=CALENDARS) as tx:
-                assert timing.pass_time(tx, Due(number, due_at, json.loads(data)))
+                assert deadline_timers.pass_time(tx, Due(number, due_at, json.loads(data)))
 
     def kept(self, numbers: Sequence[str]) -> dict[str, list[Any]]:
         """Return everything that the platform keeps of these cases."""

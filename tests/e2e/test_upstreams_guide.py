@@ -24,8 +24,8 @@ from contracts.actors import SYSTEM
 from gateway.styles.node import node
 from onehall.local.platform import Platform
 from services.identity.keys import Keys
-from services.identity.notices.offices import follow
-from services.identity.staff import office_store
+from services.identity.notices.staff_sync import follow
+from services.identity.staff import role_mapping_store
 from services.identity.transaction import Call, Configuration
 from services.identity.upstreams import store
 from tests.command_line import call_command
@@ -122,7 +122,7 @@ def test_an_officer_who_is_deleted_there_is_out_after_one_sync(issuer, onehall, 
         subjects = [store.find_account(tx.session, NAME, each["sub"]) for each in staff]
         usernames = [tx.session.execute(text(_GIVE_PASSWORD), {"subject": each}).scalar_one() for each in subjects]
         store.remove_links(tx.session, subjects[staff.index(unlinked)], NAME)
-        office = office_store.get(tx.session, NAME)
+        office = role_mapping_store.get(tx.session, NAME)
     httpx2.put(f"{provider}/people", json={each["sub"]: each for each in (unlinked, stays)})
     asyncio.run(follow(lambda: call, [office]))
 

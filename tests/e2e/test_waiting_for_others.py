@@ -24,7 +24,7 @@ from cli.demo.stories import PASSWORD
 from onehall.local import health_check
 from onehall.local.platform import Platform
 from onehall.local.supervisor_config import Program
-from services.identity.notices.registers import MOST
+from services.identity.notices.population_registry import MOST
 from tests.chaos.faults import frozen, in_place_of, programs_of
 from tests.id_numbers import new_id_number
 from tests.processes import wait_until

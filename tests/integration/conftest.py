@@ -16,7 +16,7 @@ from argon2 import PasswordHasher
 
 from chassis.db.database import Database
 from onehall.local.platform import Platform
-from services.identity import passwords
+from services.identity import password_hashing
 from tests import lasting_writes
 from tests.endpoints import Endpoint, listening
 from tests.integration import identity_driver
@@ -32,8 +32,8 @@ def quick_passwords() -> Iterator[None]:
     """Hash passwords as quickly as argon2 can. Otherwise every test that signs somebody in would take much longer."""
     with pytest.MonkeyPatch.context() as settings:
         quick = PasswordHasher(memory_cost=64, time_cost=1, parallelism=1)
-        settings.setattr(passwords, "hasher", quick)
-        settings.setattr(passwords, "NOBODY", quick.hash("nobody", salt=b"of nobody at all"))
+        settings.setattr(password_hashing, "hasher", quick)
+        settings.setattr(password_hashing, "NOBODY", quick.hash("nobody", salt=b"of nobody at all"))
         yield
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from services.identity import commands
 from services.identity.clients.domain import SECRET_AUTH_METHODS, Client
-from services.identity.sealing import hash_secret
+from services.identity.encryption import hash_secret
 from tests.integration.identity_driver import REDIRECTS, SECRETS, Driver
 
 SCOPES = ("openid", "profile", "email", "offline_access", "cases")

@@ -18,26 +18,27 @@ from joserfc.jwk import ECKey, RSAKey
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.identity import commands, demo, registering
+from services.identity import account_creation, commands, demo
 from services.identity.accounts.domain import Account
 from services.identity.clients.domain import DEVICE_CODE, KEY_AUTH_METHODS, SECRET_AUTH_METHODS, TOKEN_EXCHANGE, Client
+from services.identity.counter_presence import commands as presence
+from services.identity.counter_presence.domain import TOKEN_TYPE
+from services.identity.encryption import hash_secret
 from services.identity.identifiers.domain import Particulars
 from services.identity.identifiers.vault import Vault
 from services.identity.keys import Keys, LimitKeys
-from services.identity.oauth import authorization, client_assertion, end_session, protocol
-from services.identity.oauth import device_approval as approval
-from services.identity.oauth.client_limits import ClientLimits
-from services.identity.oauth.exchange import ACCESS_TOKEN
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.oauth.clients import client_assertion
+from services.identity.oauth.clients.rate_limits import ClientLimits
+from services.identity.oauth.delegation import ACCESS_TOKEN
+from services.identity.oauth.endpoints import authorization, end_session, router
+from services.identity.oauth.endpoints import device_approval as approval
 from services.identity.oauth.http import HttpRequest
-from services.identity.oauth.keys import load_keys
-from services.identity.oauth.pairwise import Subjects
+from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.server import Provider
+from services.identity.oauth.signing_keys import load_keys
 from services.identity.oauth.tokens import Issuer
-from services.identity.presence import commands as presence
-from services.identity.presence.domain import TOKEN_TYPE
-from services.identity.sealing import hash_secret
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
 from services.identity.transaction import Call, Configuration, Transaction
 from tests.processes import SLOW
 
@@ -125,7 +126,7 @@ class Driver:
         username = f"test-{secrets.token_hex(6)}"
         account = Account("", username, "Test Person", **fields)
         particulars = Particulars(email=mail_of(account))
-        return registering.register_account(self.as_call(), account, particulars, PASSWORD)
+        return account_creation.register_account(self.as_call(), account, particulars, PASSWORD)
 
     def sign_in(self, account: Account, channel: str = "web", request: str | None = None) -> None:
         """Sign the person in with their password. `request` is the URL of the authorization request for which they sign
@@ -220,7 +221,7 @@ class Driver:
             method, f"{BASE}/oauth/{path or endpoint}", [list(pair) for pair in headers.items()], body
         )
         with self.database.transaction() as transaction:
-            answer = protocol.answer_protocol(self.provider(transaction), endpoint, request)
+            answer = router.answer_protocol(self.provider(transaction), endpoint, request)
         return Reply(answer["status"], dict(answer["headers"]), answer["body"])
 
     def as_client(self, client: str, endpoint: str, **form: str) -> Reply:

@@ -12,9 +12,9 @@ import pytest
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
-from services.identity.upstreams import buttons, commands, store
+from services.identity.upstreams import commands, login_buttons, store
 from services.identity.upstreams.base import Person
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 from tests.command_line import call_command
 from tests.integration.identity_driver import BASE, COOKIE_KEY, Driver, claims_of
 from tests.json_server import JsonServer
@@ -115,13 +115,13 @@ def provider(driver: Driver) -> Iterator[OpenIdOffice]:
             driver.tx(session), KINDS["openid"], office.name, LABEL, SETTINGS | {"issuer": server.url}
         )
         commands.set_open(driver.tx(session), office.name, is_open=True)
-        buttons.read(session)
+        login_buttons.read(session)
     office.save(has_list=False)
     yield office
     server.stop()
     with driver.database.transaction() as session:
         store.remove(session, office.name)
-        buttons.read(session)
+        login_buttons.read(session)
 
 
 @pytest.fixture

@@ -16,8 +16,8 @@ import pytest
 from chassis.db.database import Database
 from contracts.actors import WORK_SCOPE
 from contracts.evidence import ANSWER_SCOPE
-from services.cases.catalogue.files import shipped
-from services.cases.sources import agreeing
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
 from tests.described import Description
 from tests.id_numbers import with_check_digit
@@ -66,10 +66,12 @@ def hall(cases_database: Database) -> Iterator[Hall]:
     reference, now = str(uuid.uuid4()), datetime.now(UTC)
     terms = Terms({CERTIFICATE: None}, ("birth-registration", "newborn-insurance"), now, now + timedelta(days=1))
     with cases_database.transaction() as session:
-        agreeing.add_agreement(session, agreeing.known_in(shipped()), HOSPITAL, reference, terms, now)
+        agreement_commands.add_agreement(
+            session, agreement_commands.known_in(shipped()), HOSPITAL, reference, terms, now
+        )
     yield Hall(cases_database)
     with cases_database.transaction() as session:
-        agreeing.end_agreement(session, HOSPITAL, reference, datetime.now(UTC))
+        agreement_commands.end_agreement(session, HOSPITAL, reference, datetime.now(UTC))
 
 
 def look_for_items(hall: Hall) -> None:

@@ -13,8 +13,8 @@ from bench import restore_time
 from bench.support import seed_cases
 from chassis.db.database import Database
 from onehall.local.platform import Platform
-from services.cases.catalogue.files import shipped
-from services.cases.mending import counting
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.reports.findings import aggregation
 from tests.former_databases import stored_before
 from tests.recounted_findings import recount
 from tests.transactions import transaction
@@ -51,7 +51,7 @@ def test_what_went_wrong_with_these_cases_follows_from_their_histories(new_datab
         assert found == recount(session.connection.cursor(), "civil-affairs", items)
         assert {name.split(".")[1] for name in found} == {"slow", "document", "counter"}
         session.execute(text("UPDATE findings_counted SET older = '99'"))
-        while counting.count_batch(transaction(session)):
+        while aggregation.count_batch(transaction(session)):
             pass
         assert dict(map(tuple, session.execute(FOUND))) == found
 

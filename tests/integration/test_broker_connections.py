@@ -21,11 +21,11 @@ from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker, Pro
 from chassis.messaging import broker_topology
 from contracts import topology
 from onehall.local.platform import Platform
-from services.identity.broker import Management
 from services.identity.broker_connections import ConnectionCloser
+from services.identity.broker_management import Management
 from services.identity.clients.domain import Client
-from services.identity.oauth.keys import ALGORITHM, SigningKeys
-from services.identity.oauth.pairwise import Subjects
+from services.identity.oauth.pairwise_subjects import Subjects
+from services.identity.oauth.signing_keys import ALGORITHM, SigningKeys
 from services.identity.oauth.tokens import BrokerResource, Issuer, issue_broker_token, issue_client_token
 from tests.processes import wait_until
 from tests.provider import serving

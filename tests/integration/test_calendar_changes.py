@@ -15,12 +15,12 @@ from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.casework import deadline_timers
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import Places
-from services.cases.handling import timing
-from services.rating.matters import commands as matters
-from services.rating.matters import store as matter_store
-from services.rating.matters.domain import MESSAGE, Matter, Step
+from services.rating.tickets import commands as matters
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import MESSAGE, Matter, Step
 from tests.calendars import WithDayOff
 from tests.rating_transactions import rating_transaction
 from tests.transactions import opened, transaction
@@ -45,7 +45,7 @@ def citizen():
 def number(cases_database, citizen):
     """The number of a case that was just filed and has a time limit. No other case has one."""
     with cases_database.transaction() as session:
-        session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": timing.CLOCK})
+        session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": deadline_timers.CLOCK})
     form = dict(CATALOGUE.get("elderly-card").description["example"])
     filing = commands.prepare_filing(CATALOGUE, citizen, Application("elderly-card", form))
     with opened(cases_database, now=NOW) as tx:
@@ -56,11 +56,11 @@ def count_anew(database, calendars, now=NOW):
     """Calculate all time limits again, as a replica does when it starts with a changed calendar."""
 
     def count(session, name, due):
-        timing.count_anew(transaction(session, now=now, calendars=calendars), due.key)
+        deadline_timers.count_anew(transaction(session, now=now, calendars=calendars), due.key)
 
     if not deadline_recalculation.is_in_force(database, calendars):
         return None
-    return deadline_recalculation.count_anew(database, calendars, [timing.CLOCK], count)
+    return deadline_recalculation.count_anew(database, calendars, [deadline_timers.CLOCK], count)
 
 
 def seen(database, citizen, number):
@@ -103,9 +103,9 @@ def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, ci
     thursday = datetime(2026, 3, 4, 16, 0, 1, tzinfo=UTC)
 
     def pass_time(session, due):
-        timing.pass_time(transaction(session, now=thursday - timedelta(hours=2), calendars=storm), due)
+        deadline_timers.pass_time(transaction(session, now=thursday - timedelta(hours=2), calendars=storm), due)
 
-    scheduled_events.run_due(cases_database, "cases", timing.CLOCK, pass_time, thursday)
+    scheduled_events.run_due(cases_database, "cases", deadline_timers.CLOCK, pass_time, thursday)
     case, told = seen(cases_database, citizen, number)
     assert (case["status"], case["answer_by"], told) == ("correction_requested", "2026-03-05", 1)
 

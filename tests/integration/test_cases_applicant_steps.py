@@ -12,8 +12,8 @@ from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
 from services.cases import commands
 from services.cases.application import Application
+from services.cases.casework import awaited_steps, deadline_timers
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.handling import awaited_steps, timing
 from services.cases.lists import worklist
 from services.cases.overview import at_counter
 from services.cases.overview import queries as overview
@@ -99,7 +99,7 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
 
 
 def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
-    office.do(SYSTEM, timing.recount_former, Due(office.number, NOW, {}))
+    office.do(SYSTEM, deadline_timers.recount_former, Due(office.number, NOW, {}))
     assert office.case()["case"]["due"]["state"] == "stopped"
 
 

@@ -28,13 +28,13 @@ from contracts.files import MAX_BYTES, MAX_SENT
 from gateway.files.upload_streaming import part_name, receive
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
-from services.cases import seals
-from services.cases.attachments import beginning, commands, domain
-from services.cases.catalogue.files import shipped
+from services.cases import encryption
+from services.cases.attachments import begin_upload, commands, domain
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
+from services.cases.evidence import applicant_decisions, consent
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import consenting, deciding
 from tests.processes import wait_until
 from tests.statements import counting
 from tests.support.cases.attachments import (
@@ -58,7 +58,7 @@ __all__ = ("hall",)
 
 SHIPPED = shipped()
 KEY = "A" * 43
-FILES, DRAFTS = Seal(KEY, seals.FILES), Seal(KEY, seals.DRAFTS)
+FILES, DRAFTS = Seal(KEY, encryption.FILES), Seal(KEY, encryption.DRAFTS)
 
 
 def test_a_form_hands_in_a_file_with_two_calls(hall):
@@ -478,7 +478,7 @@ def test_files_of_several_drafts_are_not_more_than_a_case_takes(hall, monkeypatc
 @pytest.mark.bad_input("a file that is too large, or one too many")
 def test_a_document_says_how_large_its_files_may_be(hall, monkeypatch):
     def begin(tx, *args):
-        return beginning.begin_attachment(replace(tx, read_catalogue=lambda: SHIPPED), *args)
+        return begin_upload.begin_attachment(replace(tx, read_catalogue=lambda: SHIPPED), *args)
 
     monkeypatch.setitem(ENTRYPOINTS, "begin_attachment", begin)
     draft = hall.begin()
@@ -582,12 +582,12 @@ def test_what_is_fetched_need_not_be_supplied(cases_database):
     act(officer, "accept_provisionally", {"missing": [{"document": paper}]})
     with pytest.raises(InvalidInput):
         act(citizen, "supply")
-    asked = do(consenting.consent, citizen, number, paper)["id"]
+    asked = do(consent.consent, citizen, number, paper)["id"]
     said = {"number": number, "result": "provided", "fields": {"full_name": "刘建国", "current_address": "春熙路 1 号"}}
     source = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
     do(evidence.answer, source, asked, said)
     assert act(citizen, "supply") == "accepted"
-    assert do(deciding.decide, citizen, number, paper, "use")["status"] == "used"
+    assert do(applicant_decisions.decide, citizen, number, paper, "use")["status"] == "used"
 
 
 def test_who_may_read_and_is_seen(hall, cases_database):

@@ -16,9 +16,9 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemNotOnline, ServiceUnavailable
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue import files, live, publishing, store
-from services.cases.catalogue.faults import BrokenCatalogue
-from services.cases.catalogue.live import LiveCatalogue
+from services.cases.catalogue import cache, publishing, store, yaml_loader
+from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.catalogue.errors import BrokenCatalogue
 from tests.command_line import call_command
 from tests.official_lists import as_csv, rows
 from tests.transactions import transaction
@@ -35,7 +35,7 @@ def nothing_stays(cases_database):
     with cases_database.transaction() as session:
         session.execute(
             text("DELETE FROM published_items WHERE NOT code = ANY (:shipped)"),
-            {"shipped": [item.code for item in files.shipped().all()]},
+            {"shipped": [item.code for item in yaml_loader.shipped().all()]},
         )
         store.raise_revision(session)
 
@@ -78,7 +78,7 @@ def publish(cases_database):
 @pytest.fixture
 def item():
     """The complete description of a new item."""
-    description = copy.deepcopy(files.shipped().get("elderly-card").description)
+    description = copy.deepcopy(yaml_loader.shipped().get("elderly-card").description)
     description.pop("official_code")
     return description | {"version": 1, "code": f"card-{uuid.uuid4().hex[:8]}", "result": result_of("a-card")}
 
@@ -121,7 +121,7 @@ def own_rows(count):
 
 def test_the_first_look_publishes_what_is_shipped(replica):
     catalogue = replica()()
-    for shipped in files.shipped().all():
+    for shipped in yaml_loader.shipped().all():
         assert catalogue.get(shipped.code).description == shipped.description
 
 
@@ -147,7 +147,7 @@ def test_an_older_release_publishes_nothing_older(cases_database, publish, item)
     with cases_database.transaction() as session:
         done = publishing.seed(session, [item, item | {"version": 2, "promised_days": 1}], NOW)
         assert (done.new, done.changed) == (0, 0)
-        assert live.load(session).get(item["code"]).version == 2
+        assert cache.load(session).get(item["code"]).version == 2
 
 
 def test_the_catalogue_is_read_while_the_database_is_away(replica, cases_database, monkeypatch):
@@ -176,7 +176,7 @@ def test_a_broken_item_publishes_nothing_of_its_company(cases_database, publish,
     with pytest.raises(BrokenCatalogue):
         publish(item, broken)
     with cases_database.transaction() as session:
-        assert item["code"] not in live.load(session)
+        assert item["code"] not in cache.load(session)
 
 
 def test_a_version_stays_as_it_was_published(cases_database, publish, item):
@@ -301,7 +301,7 @@ def test_a_release_changes_nothing_that_the_city_has_changed(cases_database, rep
     with cases_database.transaction() as session:
         done = publishing.seed(session, [each | {"version": 3, "promised_days": 1} for each in (shipped, other)], NOW)
         assert (done.new, done.changed) == (0, 1)
-        catalogue = live.load(session)
+        catalogue = cache.load(session)
     assert catalogue.get(item["code"]).description == city
     assert catalogue.get(other["code"]).version == 3
     assert f"{item['code']} has a new shipped version" in caplog.text
@@ -386,7 +386,7 @@ def test_a_circle_is_not_published_whichever_part_comes_last(cases_database, pub
         publish(needing(item, "a", one, two) | {"version": item["version"] + 1})
     assert refusal.value.faults[0].item == first["code"]
     with cases_database.transaction() as session:
-        assert live.load(session).get(first["code"]).description == first
+        assert cache.load(session).get(first["code"]).description == first
 
 
 def test_a_paper_that_others_ask_for_is_not_given_up(publish, item):
@@ -406,7 +406,7 @@ def test_a_release_that_breaks_what_is_published_leaves_it(cases_database, repli
     release = needing(item, "b", one, two) | {"code": item["code"], "version": item["version"] + 1}
     with cases_database.transaction() as session:
         assert publishing.seed(session, [release], NOW).new == 0
-        assert live.load(session).get(item["code"]).version == item["version"]
+        assert cache.load(session).get(item["code"]).version == item["version"]
     assert "circular proof" in caplog.text
 
 
@@ -414,7 +414,7 @@ def test_a_release_that_breaks_what_is_published_leaves_it(cases_database, repli
 def test_checking_says_what_publishing_would(run, publish, item, tmp_path):
     code, printed, _ = run("check")
     assert (code, printed.endswith("items, no faults\n")) == (0, True)
-    assert run("check", "--shipped")[1] == f"{len(files.shipped().all())} items, no faults\n"
+    assert run("check", "--shipped")[1] == f"{len(yaml_loader.shipped().all())} items, no faults\n"
     broken = item | {"documents": [item["documents"][0] | {"proofs": ["no-such-paper"]}]}
     path = tmp_path / f"{item['code']}.yaml"
     path.write_text(yaml.safe_dump(broken, allow_unicode=True), encoding="utf-8")
@@ -426,7 +426,9 @@ def test_checking_says_what_publishing_would(run, publish, item, tmp_path):
 
 
 def test_granted_fields_keep_the_order_of_the_file(cases_database):
-    item = copy.deepcopy(files.shipped().get("sole-trader").description) | {"code": f"licence-{uuid.uuid4().hex[:8]}"}
+    item = copy.deepcopy(yaml_loader.shipped().get("sole-trader").description) | {
+        "code": f"licence-{uuid.uuid4().hex[:8]}"
+    }
     (field,) = item["result"]["granted"]["properties"].values()
     # `jsonb` puts short keys first
     names = ["licence_number", "scope", "credit_code", "area"]

@@ -8,7 +8,7 @@ from functools import partial
 import pytest
 
 from contracts.actors import Actor
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.subscriptions import commands
 from tests.command_line import call_command
 

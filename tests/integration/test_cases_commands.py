@@ -27,8 +27,8 @@ from contracts.errors import (
 from contracts.events import RatingGiven, RectificationOpened
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import shipped
 from tests.transactions import transaction
 
 CATALOGUE = shipped()

@@ -14,12 +14,12 @@ from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands, queries
-from services.cases.handling import timing
+from services.cases.casework import deadline_timers
 from services.cases.progress.store import list_requests
 from services.cases.progress.views import missing_names
 from services.cases.reminders.commands import remind_of_unsent
 from services.cases.store import load_case
-from services.cases.work.allowing import ANY_VERSION
+from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.attachments import CATALOGUE, EXAMPLE, OFFICER, Hall
 from tests.transactions import transaction
 from tests.unit.files import PDF, picture
@@ -240,7 +240,7 @@ def test_what_was_never_submitted_counts_when_the_ended_case_is_opened_again(des
     photo = desk.send(picture(), f"cases/{number}", "photo.png", "photo").json()["id"]
     desk.now += timedelta(days=60)
     with desk.database.transaction() as session:
-        timing.pass_time(transaction(session, SYSTEM, desk.now, CATALOGUE), Due(number, desk.now, {}))
+        deadline_timers.pass_time(transaction(session, SYSTEM, desk.now, CATALOGUE), Due(number, desk.now, {}))
     assert desk.shown(number)["case"]["status"] == "lapsed"
     assert files_of(desk, number, OFFICER) == []
     desk.act(number, OFFICER, "reopen", "The photo had been uploaded in time.")

@@ -12,9 +12,9 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, VersionNeeded
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.casework import staff
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import places
-from services.cases.handling import staff
 from services.cases.lists import export, worklist
 from services.cases.lists import queries as lists
 from tests.transactions import transaction

@@ -14,13 +14,13 @@ from chassis.domain.calendars import Everywhere
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, queries, seals, store
+from services.cases import commands, encryption, queries, store
 from services.cases.application import Application
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
-from services.cases.catalogue.files import shipped
-from services.cases.declarations import checking
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.declarations import commands as declaring
+from services.cases.declarations import verification
 from services.cases.documents import queries as documents
 from services.cases.lists import worklist
 from services.cases.results import store as results
@@ -28,7 +28,7 @@ from tests.seals import KEY, RESULTS
 from tests.transactions import opened, transaction
 
 CATALOGUE = shipped()
-FILES = Seal(KEY, seals.FILES)
+FILES = Seal(KEY, encryption.FILES)
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 ITEM, DOCUMENT = "residence-permit", "ground-proof"
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
@@ -77,7 +77,7 @@ class Office:
         return number
 
     def check(self, number, outcome="confirmed", note=None, actor=OFFICER):
-        self.do(checking.record, number, outcome, note, actor=actor)
+        self.do(verification.record, number, outcome, note, actor=actor)
 
     def documents(self, number):
         return self.do(documents.list_documents, {"number": number}, actor=self.citizen)
@@ -295,8 +295,8 @@ def test_a_check_that_nobody_did_in_time_is_told_once(office, cases_database):
         scheduled_events.run_due(
             cases_database,
             "cases",
-            checking.LIMIT,
-            lambda s, due, now=now: checking.pass_limit(transaction(s, now=now), due),
+            verification.LIMIT,
+            lambda s, due, now=now: verification.pass_limit(transaction(s, now=now), due),
             now,
         )
         assert len(office.history(late)) == (5 if now == last else 6)
@@ -311,9 +311,9 @@ def test_a_check_that_is_late_while_somebody_has_its_case_is_entered_once(office
 
     def pass_limit(now):
         def handle(session, due):
-            checking.pass_limit(transaction(session, now=now, calendars=calendars), due)
+            verification.pass_limit(transaction(session, now=now, calendars=calendars), due)
 
-        scheduled_events.run_due(cases_database, "cases", checking.LIMIT, handle, now)
+        scheduled_events.run_due(cases_database, "cases", verification.LIMIT, handle, now)
 
     with cases_database.transaction() as session:
         store.lock_case(session, number)

@@ -11,8 +11,8 @@ from sqlalchemy import text
 from contracts.actors import WORK_SCOPE, Actor
 from services.cases import commands as case_commands
 from services.cases import store
-from services.cases.attachments import beginning, commands
-from services.cases.handling import staff
+from services.cases.attachments import begin_upload, commands
+from services.cases.casework import staff
 from services.cases.officials.commands import hand_in_for_official
 from tests.processes import wait_until
 from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
@@ -168,7 +168,7 @@ def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
     office.give(office.system)
 
     def take_back(hall, tx, *sent):
-        begun = beginning.begin_attachment(tx, *sent)
+        begun = begin_upload.begin_attachment(tx, *sent)
         case_commands.act_on_case(tx.acting_as(OFFICER), office.number, "release", versions="*")
         return begun
 

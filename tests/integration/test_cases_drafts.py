@@ -24,14 +24,14 @@ from contracts.errors import (
     NotPermitted,
     TooManyDrafts,
 )
-from services.cases import commands, seals
+from services.cases import commands, encryption
 from services.cases import store as cases_store
 from services.cases.application import Application
 from services.cases.catalogue import publishing
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
-from services.cases.drafts import handover, queries
+from services.cases.drafts import device_handover, queries
 from services.cases.drafts.domain import KEPT, MOST_DRAFTS, REMINDED_BEFORE
 from services.cases.joint import commands as joint_commands
 from tests.processes import SLOW, wait_until
@@ -43,7 +43,7 @@ EXAMPLE = CATALOGUE.get(ITEM).description["example"]
 OLD = CATALOGUE.get(ITEM).version
 NOW = datetime(2026, 3, 2, 9, 30, tzinfo=UTC)
 
-SEAL = Seal("A" * 43, seals.DRAFTS)
+SEAL = Seal("A" * 43, encryption.DRAFTS)
 
 
 class Desk:
@@ -101,13 +101,13 @@ class Desk:
         return self._do(partial(commands.submit_case, **read), filing)
 
     def offer(self, draft):
-        return self._do(handover.offer, draft)["token"]
+        return self._do(device_handover.offer, draft)["token"]
 
     def look(self, token):
-        return self._do(handover.look, token)
+        return self._do(device_handover.look, token)
 
     def take(self, token):
-        return self._do(handover.take, token)["draft"]
+        return self._do(device_handover.take, token)["draft"]
 
 
 @pytest.fixture
@@ -471,6 +471,6 @@ def test_a_qr_code_leads_the_same_person_there_once(alice, strangers):
 
 def test_a_qr_code_is_good_for_ten_minutes(alice):
     token = alice.offer(alice.begin())
-    alice.now += handover.GOOD_FOR
+    alice.now += device_handover.GOOD_FOR
     with pytest.raises(NotFound):
         alice.take(token)

@@ -19,7 +19,7 @@ from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import queries, store
-from services.cases.evidence.case import LIMIT
+from services.cases.evidence.case_events import LIMIT
 from services.cases.results import store as results
 from tests.calendars import WithDayOff
 from tests.seals import RESULTS

@@ -9,16 +9,16 @@ from sqlalchemy import text
 from chassis.db.scheduled_events import Due
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
-from services.cases import commands, own_data
+from services.cases import commands, personal_data_export
 from services.cases.drafts import commands as drafts
-from services.cases.drafts import evidence, filled
+from services.cases.drafts import evidence, registry_values
 from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.domain import KEPT
 from services.cases.drafts.evidence import MOST_ASKS_A_DAY
 from services.cases.evidence import queries
 from services.cases.joint import commands as joint_commands
 from services.cases.registries.adapter import Answer, Result
-from services.cases.registries.delivering import deliver
+from services.cases.registries.answer_delivery import deliver
 from tests.support.cases.registries import DOCUMENT, EXAMPLE, ITEM, MOTHER, OFFICER, PROGRAM, hall, local_registers  # noqa: F401 - fixtures
 from tests.transactions import opened
 
@@ -191,7 +191,7 @@ def test_what_came_goes_with_the_draft_and_the_consent_stays_as_a_record(family,
             drafts.look_after(tx, Due("k", family.hall.now, named))
     else:
         with family.within() as tx:
-            own_data.discard_own_drafts(tx)
+            personal_data_export.discard_own_drafts(tx)
     assert kept(family) == [("ended", False, None)]
     assert consents_of(family) == ["draft-ended"]
     with pytest.raises(NotFound):
@@ -260,16 +260,18 @@ def test_another_number_takes_the_other_childs_name_with_it_until_it_is_the_form
     family.fetched()
     family.decide("use")
     base = family.draft()["revision"]
-    saved = family.do(filled.save_draft, None, {"birth_certificate_number": "Z510000002", "telephone": "1"}, base)
+    saved = family.do(
+        registry_values.save_draft, None, {"birth_certificate_number": "Z510000002", "telephone": "1"}, base
+    )
     assert dict.fromkeys(FILLED) == {name: saved["changed"][name] for name in FILLED}, "an open page shows it at once"
     assert not FILLED.keys() & family.draft()["form"].keys()
     assert family.draft()["form"]["telephone"] == "1"
-    family.do(filled.save_draft, None, {"child_name": "安安"}, None)
-    family.do(filled.save_draft, None, {"birth_certificate_number": "Z510000001"}, None)
+    family.do(registry_values.save_draft, None, {"child_name": "安安"}, None)
+    family.do(registry_values.save_draft, None, {"birth_certificate_number": "Z510000001"}, None)
     assert family.draft()["form"].items() >= (FILLED | {"child_name": "安安"}).items(), (
         "what was typed since then stays"
     )
-    family.do(filled.save_draft, None, {"birth_certificate_number": "Z510000001", "mother_name": None}, None)
+    family.do(registry_values.save_draft, None, {"birth_certificate_number": "Z510000001", "mother_name": None}, None)
     assert "mother_name" not in family.draft()["form"], "the number has not changed"
 
 

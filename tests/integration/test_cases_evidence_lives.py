@@ -14,11 +14,11 @@ from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, add_days, day_of
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases.evidence import deciding, domain
+from services.cases.evidence import applicant_decisions, domain
 from services.cases.evidence import queries as evidence_queries
-from services.cases.evidence.releasing import release_uncovered
-from services.cases.work import states
-from services.cases.work.allowing import ANY_VERSION
+from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.workflow import states
+from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
 from tests.support.cases.shared_evidence import CATALOGUE, NOW, OFFICERS, REGISTRATION, SOURCE
 from tests.support.cases.shared_evidence import DOCUMENT as CERTIFICATE
@@ -93,7 +93,7 @@ class Life:
         def correct() -> None:
             with self.family.database.transaction() as session:
                 tx = transaction(session, self.family.citizen, self.now, CATALOGUE)
-                deciding.correct_form(tx, self.family.case, document, None, ANY_VERSION)
+                applicant_decisions.correct_form(tx, self.family.case, document, None, ANY_VERSION)
 
         self.try_to(correct)
 

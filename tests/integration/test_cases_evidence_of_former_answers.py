@@ -12,14 +12,14 @@ from cli.doctor import manual_repairs
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseDelivered
 from services.cases import store as cases
-from services.cases.changing import enter, lock
+from services.cases.case_changes import enter, lock
+from services.cases.casework import notes
 from services.cases.documents.outstanding import list_lacking
-from services.cases.evidence import deciding
+from services.cases.evidence import applicant_decisions
 from services.cases.evidence import queries as evidence_queries
-from services.cases.evidence.releasing import release_uncovered
-from services.cases.handling import notes
+from services.cases.evidence.uncovered_requests import release_uncovered
 from services.cases.prefilling import store as prefilling
-from services.cases.work.allowing import ANY_VERSION
+from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.evidence import FIELDS, HANDLER, Hall
 from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
 from tests.support.cases.shared_evidence import (
@@ -60,7 +60,7 @@ def test_a_corrected_number_ends_the_paper_of_the_other_child(family):
     with family.database.transaction() as session:
         tx = transaction(session, family.citizen, NOW, CATALOGUE)
         with pytest.raises(ActionNotAllowed):
-            deciding.correct_form(tx, number, DOCUMENT, None, ANY_VERSION)
+            applicant_decisions.correct_form(tx, number, DOCUMENT, None, ANY_VERSION)
     later = NOW + timedelta(hours=1)
     assert family.ask(at=later) == "asked"
     with family.database.transaction() as session:
@@ -199,7 +199,7 @@ def test_a_name_that_was_corrected_by_a_paper_no_longer_differs_from_the_account
     family.reply(fields=SISTER)
     with family.database.transaction() as session:
         tx = transaction(session, family.citizen, NOW, CATALOGUE, account=account)
-        deciding.correct_form(tx, family.case, DOCUMENT, None, ANY_VERSION)
+        applicant_decisions.correct_form(tx, family.case, DOCUMENT, None, ANY_VERSION)
     with family.database.transaction() as session:
         assert not cases.load_to_show(session, family.case).differing
 

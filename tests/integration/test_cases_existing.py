@@ -12,9 +12,9 @@ from services.cases import commands
 from services.cases.application import Application
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
-from services.cases.drafts.starting import get_start
+from services.cases.drafts.start_page import get_start
+from services.cases.joint import application_checks as joint_filing
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing as joint_filing
 from services.cases.overview import queries as overview
 from tests.transactions import SHIPPED, transaction
 

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import text
 
 from services.cases.commands import act_on_case
-from services.cases.fairness import store
+from services.cases.reports.fairness import store
 from services.cases.store import load_case
 from tests.support.cases.statistics import NOW, Office
 from tests.transactions import transaction

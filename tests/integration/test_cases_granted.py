@@ -17,17 +17,17 @@ from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases import queries as case_queries
 from services.cases.application import Application
+from services.cases.casework import notes, staff
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region import places
-from services.cases.drafts import renewing
-from services.cases.handling import notes, staff
-from services.cases.lists import persons
+from services.cases.drafts import renewal
+from services.cases.encryption import seals_of
+from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from services.cases.officials import commands as officials
+from services.cases.results import backfill, granted_fields, numbering, printed_numbers, queries, uniqueness
 from services.cases.results import commands as downloads
-from services.cases.results import granting, numbering, printed_numbers, queries, review, uniqueness
-from services.cases.results.limits import ResultKeys
-from services.cases.seals import seals_of
+from services.cases.results.rate_limits import ResultKeys
 from tests.id_numbers import new_credit_code
 from tests.seals import KEY, SEALS
 from tests.transactions import SHIPPED, opened, transaction
@@ -286,7 +286,7 @@ def test_a_renewal_loses_no_day_although_it_replaces_nothing(cases_database):
     assert last_day(datetime(2026, 6, 1, 2, 0, tzinfo=UTC)) == "2027-06-01", "it is too early for a renewal"
     assert last_day(in_time, trade_name="另一家店") == "2028-02-10", "it is about something else"
     assert last_day(in_time) == "2028-03-02"
-    draft = office.do(office.citizen, renewing.renew_certificate, f"{first}-1", None, at=in_time)["draft"]
+    draft = office.do(office.citizen, renewal.renew_certificate, f"{first}-1", None, at=in_time)["draft"]
     assert last_day(in_time, draft, trade_name="改了名的店") == "2028-03-02"
     assert office.read(first)["status"] == "valid"
 
@@ -327,7 +327,7 @@ def without(item, name, keyword):
 
 def test_a_new_limit_covers_the_cases_that_are_running(office):
     previous = without(REFUND, "amount", "x-at-most").get(REFUND)
-    assert office.do(OFFICER, granting.restrictions, previous, "x-at-most") == {"amount": "total_amount"}
+    assert office.do(OFFICER, granted_fields.restrictions, previous, "x-at-most") == {"amount": "total_amount"}
 
 
 def reopen(office, number, at=NOW):
@@ -394,7 +394,7 @@ def test_a_system_cannot_send_a_number_that_was_given(office):
 
 def found_by(office, search, actor=OFFICER):
     """Return the cases that the search box finds. The list of cases must find the same."""
-    found = [each["number"] for each in office.do(actor, persons.list_cases_of, [], search)["items"]]
+    found = [each["number"] for each in office.do(actor, person_search.list_cases_of, [], search)["items"]]
     assert found == [each["number"] for each in office.do(actor, lists.list_cases, None, None, {"q": search})["items"]]
     return found
 
@@ -422,10 +422,10 @@ def test_numbers_are_found_after_the_key_has_changed(office):
 
     assert office.do(OFFICER, find) == []
     try:
-        review.hash_again(office.database, SHIPPED, seals_of(new_key, KEY))
+        backfill.hash_again(office.database, SHIPPED, seals_of(new_key, KEY))
         assert office.do(OFFICER, find) == [number]
     finally:
-        review.hash_again(office.database, SHIPPED, SEALS)
+        backfill.hash_again(office.database, SHIPPED, SEALS)
 
 
 class Upgrade:
@@ -442,7 +442,7 @@ class Upgrade:
         for number in numbers:
             self.execute("UPDATE results SET number_hashes = NULL WHERE number = :number", number)
         assert "results-unread" in [each.code for each in wrongly_issued_results.find()]
-        assert not review.read_older(lambda: opened(self.database))
+        assert not backfill.read_older(lambda: opened(self.database))
         assert "results-unread" not in [each.code for each in wrongly_issued_results.find()]
 
     def findings(self, cases):
@@ -454,7 +454,7 @@ class Upgrade:
 @pytest.fixture
 def upgrade(cases_database, monkeypatch):
     monkeypatch.setattr(wrongly_issued_results, "cases_database", lambda: cases_database)
-    monkeypatch.setattr(review, "BATCH", 1)
+    monkeypatch.setattr(backfill, "BATCH", 1)
     return Upgrade(cases_database)
 
 
@@ -470,11 +470,11 @@ def test_doubled_numbers_are_listed_until_an_officer_has_corrected_one(office, u
 
 
 def test_doubles_are_listed_when_a_field_becomes_unique(office, upgrade, monkeypatch):
-    monkeypatch.setattr(review, "BATCH", 10)
+    monkeypatch.setattr(backfill, "BATCH", 10)
     previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
     older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
     for catalogue, codes in ((previous.catalogue, []), (SHIPPED, ["numbers-doubled"])):
-        assert not review.check_unique(lambda: opened(office.database), catalogue)
+        assert not backfill.check_unique(lambda: opened(office.database), catalogue)
         assert upgrade.findings(f"{newer} / {older}") == codes
 
 

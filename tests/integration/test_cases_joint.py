@@ -17,24 +17,24 @@ from sqlalchemy import Engine, event, text
 from chassis.crypto.encryption import Seal
 from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, ItemIsJoint, NotFound, NotPermitted
-from services.cases import commands, own_data, queries, seals
+from services.cases import commands, encryption, personal_data_export, queries
 from services.cases.application import Application
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
-from services.cases.evidence import offering
-from services.cases.evidence.releasing import release_uncovered
+from services.cases.evidence import fetchable_documents
+from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing
 from services.cases.joint import queries as joint_queries
 from services.cases.lists import queries as lists
 from services.cases.results.commands import revoke_result
-from services.cases.sources import agreeing
+from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
 from tests.processes import SLOW, wait_until
 from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.transactions import opened, transaction
 
-FILES = Seal("A" * 43, seals.FILES)
+FILES = Seal("A" * 43, encryption.FILES)
 TOLD = """
     SELECT count(*) FROM outbox o JOIN cases c ON c.number = o.subject
     WHERE c.joint = :number AND o.routing_key LIKE 'case.submitted.%' AND o.body LIKE '%"joint":"' || :number || '"%'
@@ -182,7 +182,7 @@ def test_a_joint_item_is_no_case_and_a_plain_item_no_joint_case(birth):
     with pytest.raises(ItemIsJoint):
         commands.prepare_filing(CATALOGUE, birth.citizen, Application("birth", form))
     with pytest.raises(NotFound):
-        filing.prepare(CATALOGUE, birth.citizen, Application("elderly-card", {}))
+        application_checks.prepare(CATALOGUE, birth.citizen, Application("elderly-card", {}))
 
 
 def test_one_part_is_withdrawn_or_all_that_is_open(birth):
@@ -370,15 +370,15 @@ def test_the_list_is_the_applicants_own_with_progress(birth):
 def test_what_waits_is_told_to_its_owner_with_their_data_and_nobody_else(birth):
     birth.file()
     with birth.database.transaction() as session:
-        waiting = own_data.list_own_waiting(transaction(session, birth.citizen))
-        others = own_data.list_own_waiting(transaction(session, replace(birth.citizen, subject="zoe")))
+        waiting = personal_data_export.list_own_waiting(transaction(session, birth.citizen))
+        others = personal_data_export.list_own_waiting(transaction(session, replace(birth.citizen, subject="zoe")))
         with pytest.raises(NotPermitted):
-            own_data.list_own_waiting(transaction(session, replace(birth.citizen, act="the-agent")))
+            personal_data_export.list_own_waiting(transaction(session, replace(birth.citizen, act="the-agent")))
     assert [(each["item"], each["form"]["holder_name"]) for each in waiting] == [(CARD, "陈安安")]
     assert others == []
     birth.decide(REGISTRATION)
     with birth.database.transaction() as session:
-        assert own_data.list_own_waiting(transaction(session, birth.citizen)) == []
+        assert personal_data_export.list_own_waiting(transaction(session, birth.citizen)) == []
 
 
 def test_a_list_of_many_joint_cases_takes_no_more_statements_than_one(birth):
@@ -454,8 +454,10 @@ def test_consent_is_given_with_the_joint_filing_for_the_parts_that_begin_with_it
     hospital = "city-hospital"
     terms = Terms({"birth-medical-certificate": None}, (REGISTRATION,), NOW, NOW + timedelta(days=90_000))
     with cases_database.transaction() as session:
-        agreeing.add_agreement(session, agreeing.known_in(CATALOGUE), hospital, "joint", terms, NOW)
-    described = offering.with_fetched(partial(opened, cases_database), CATALOGUE, CATALOGUE.get("birth").description)
+        agreement_commands.add_agreement(session, agreement_commands.known_in(CATALOGUE), hospital, "joint", terms, NOW)
+    described = fetchable_documents.with_fetched(
+        partial(opened, cases_database), CATALOGUE, CATALOGUE.get("birth").description
+    )
     offered, *others = described["fetched"]
     assert (offered["document"], offered["source"]) == ("birth-certificate", hospital)
     assert {each["source"] for each in others} == {"public-security"}, "a department needs no agreement"
@@ -465,7 +467,9 @@ def test_consent_is_given_with_the_joint_filing_for_the_parts_that_begin_with_it
     for actor in (citizen, agent):
         key = str(uuid.uuid4())
         for _ in range(2):
-            wanted = filing.prepare(CATALOGUE, actor, Application("birth", form, key, consents=["birth-certificate"]))
+            wanted = application_checks.prepare(
+                CATALOGUE, actor, Application("birth", form, key, consents=["birth-certificate"])
+            )
             with cases_database.transaction() as session:
                 joint = joint_commands.submit_joint_case(transaction(session, now=NOW), wanted)
         numbers = [part["number"] for part in joint["parts"] if part["number"]]
@@ -473,10 +477,10 @@ def test_consent_is_given_with_the_joint_filing_for_the_parts_that_begin_with_it
         with cases_database.transaction() as session:
             assert tuple(session.execute(asked, {"numbers": numbers}).one()) == (1, "asked")
     with cases_database.transaction() as session:
-        agreeing.end_agreement(session, hospital, "joint", NOW)
+        agreement_commands.end_agreement(session, hospital, "joint", NOW)
     key, named = str(uuid.uuid4()), ["birth-certificate", "household-register-page"]
     for _ in range(2):
-        wanted = filing.prepare(CATALOGUE, citizen, Application("birth", form, key, consents=named))
+        wanted = application_checks.prepare(CATALOGUE, citizen, Application("birth", form, key, consents=named))
         with cases_database.transaction() as session:
             joint = joint_commands.submit_joint_case(transaction(session, now=NOW), wanted)
         unused = {(each["document"], each["reason"]) for each in joint["unused_consents"]}

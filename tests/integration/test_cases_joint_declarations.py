@@ -10,17 +10,17 @@ from sqlalchemy import text
 
 from contracts.actors import Actor, Mandate
 from contracts.errors import IdempotencyKeyReused, InvalidInput
-from services.cases import own_data
+from services.cases import personal_data_export
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.declarations import checking
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.declarations import commands as declaring
+from services.cases.declarations import verification
 from services.cases.documents import joint as joint_documents
 from services.cases.documents import queries
 from services.cases.drafts import commands as drafts
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing
 from tests.support.cases.joint import CARD, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
 from tests.transactions import opened
 
@@ -66,7 +66,7 @@ class Declared(Birth):
     def file(self, *declarations, key=None, actor=None, **answers):
         form = {name: value for name, value in (FORM | answers).items() if value is not None}
         declared = list(declarations) or None
-        wanted = filing.prepare(
+        wanted = application_checks.prepare(
             self.catalogue, actor or self.citizen, Application("birth", form, key, declarations=declared)
         )
         filed = self.do(joint_commands.submit_joint_case, wanted, is_whole=False)
@@ -96,7 +96,7 @@ class Declared(Birth):
     def find_untrue(self, item):
         part = self.parts()[item]
         supervisor = replace(OFFICERS[part["department"]], roles=("officer", "supervisor"))
-        self.do(checking.record, part["number"], "untrue", "no", actor=supervisor)
+        self.do(verification.record, part["number"], "untrue", "no", actor=supervisor)
 
     def filed(self):
         """Return how many joint cases the applicant has."""
@@ -208,7 +208,7 @@ def test_who_declared_what_was_not_so_declares_nothing_and_only_they_are_told_wh
 
 def test_what_waits_for_a_part_is_void_once_something_was_untrue(birth):
     birth.file(CARDS)
-    waiting = birth.do(own_data.list_own_waiting)
+    waiting = birth.do(personal_data_export.list_own_waiting)
     assert [(each["item"], each["declared"]) for each in waiting] == [(CARD, [CARDS])]
     birth.decide(INSURANCE)
     assert birth.declared() == [CARDS]

@@ -11,12 +11,12 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import store as case_store
 from services.cases.application import Application
 from services.cases.attachments import commands, queries, store
-from services.cases.changing import lock
+from services.cases.case_changes import lock
 from services.cases.documents import queries as documents
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing
 from services.cases.joint import queries as joint_queries
 from tests.support.cases.attachments import Hall
 from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
@@ -155,7 +155,9 @@ def test_a_filing_names_uploads_of_its_drafts_and_a_key_files_with_one_list(birt
     cards = birth.add({"draft": birth.save_draft()}, CARDS)
 
     def file(*documents, key="k"):
-        wanted = filing.prepare(CATALOGUE, birth.citizen, Application("birth", FORM, key, documents=list(documents)))
+        wanted = application_checks.prepare(
+            CATALOGUE, birth.citizen, Application("birth", FORM, key, documents=list(documents))
+        )
         with birth.database.transaction() as session:
             return joint_commands.submit_joint_case(
                 transaction(session, catalogue=CATALOGUE, now=NOW), wanted, is_whole=True

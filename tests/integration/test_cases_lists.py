@@ -11,13 +11,13 @@ from sqlalchemy import text
 
 from contracts.actors import Actor, Mandate
 from contracts.errors import InvalidInput, NotPermitted
-from services.cases import commands, own_data
+from services.cases import commands, personal_data_export
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.casework import notes
+from services.cases.casework.tokenizer import words_of
 from services.cases.catalogue.model import ServiceItem
-from services.cases.handling import notes
-from services.cases.handling.words import words_of
-from services.cases.lists import export, persons, queries, store, worklist
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.lists import export, person_search, queries, store, worklist
 from services.cases.subscriptions import queries as subscription_queries
 from tests.statements import counting
 from tests.transactions import transaction
@@ -280,7 +280,9 @@ EVERY_LIST = {
     "cases by words": of_officer({"q": "登记"}),
     "cases handled": of_officer({"handler": DEPARTMENT}),
     "own cases": lambda session, limit: queries.list_cases(transaction(session, MANY), None, limit, {}),
-    "own cases in full": lambda session, limit: own_data.list_own_cases(transaction(session, MANY), None, limit),
+    "own cases in full": lambda session, limit: personal_data_export.list_own_cases(
+        transaction(session, MANY), None, limit
+    ),
     "work": of_work,
     "work to check": lambda session, limit: of_work(session, limit, "to-check"),
     "rows": lambda session, _: export.list_rows(transaction(session, OFFICER), {}, None),
@@ -414,7 +416,7 @@ def test_a_persons_cases_are_shown_as_far_as_staff_may_see_them(cases_database):
 
     def of_person(actor):
         with cases_database.transaction() as session:
-            return persons.list_cases_of(transaction(session, actor), person)
+            return person_search.list_cases_of(transaction(session, actor), person)
 
     own = of_person(OFFICER)
     assert own["is_whole"]
@@ -438,8 +440,8 @@ def test_a_persons_cases_are_shown_as_far_as_staff_may_see_them(cases_database):
 
 
 def test_of_a_person_with_many_cases_the_newest_come(cases_database, monkeypatch):
-    monkeypatch.setattr(persons, "MAX_LIMIT", 2)
+    monkeypatch.setattr(person_search, "MAX_LIMIT", 2)
     with cases_database.transaction() as session, counting(cases_database) as statements:
-        found = persons.list_cases_of(transaction(session, CLERK), f"applicant-0{DEPARTMENT}")
+        found = person_search.list_cases_of(transaction(session, CLERK), f"applicant-0{DEPARTMENT}")
     assert (len(found["items"]), found["is_whole"]) == (2, False)
     assert len(statements) == 1

@@ -13,8 +13,8 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
-from services.cases.declarations import checking
 from services.cases.declarations import store as declarations
+from services.cases.declarations import verification
 from services.cases.results import commands as results
 from services.cases.results import store
 from tests.support.cases.certificate_succession import SUPERVISOR, Holder, at
@@ -104,7 +104,7 @@ def live(holder, person, act, number, today):
         person.lose(number, by_fraud=act == "fraud" and number == valid[0])
     elif act == "untrue" and number in person.unchecked and valid:
         with opened(holder.database, actor=SUPERVISOR, now=at(today, 4)) as tx:
-            checking.record(tx, number, "untrue", "because")
+            verification.record(tx, number, "untrue", "because")
         person.lose(number, by_fraud=is_valid)
         person.unchecked.remove(number)
         person.untrue.add(number)
@@ -129,7 +129,7 @@ def reopen_and_replace(tx, number):
 ATTEMPTS = (
     lambda tx, number: commands.act_on_case(tx, number, "reopen", note="because", versions="*"),
     lambda tx, number: results.revoke_result(tx, number, "error", "because"),
-    lambda tx, number: checking.record(tx, number, "untrue", "because"),
+    lambda tx, number: verification.record(tx, number, "untrue", "because"),
     reopen_and_replace,
 )
 

@@ -11,9 +11,9 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotFound
-from services.cases import commands, looks, queries, store
+from services.cases import access_log, commands, queries, store
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import queries as lists
 from tests.transactions import transaction
 
@@ -110,8 +110,8 @@ def test_reading_again_is_the_same_look_and_later_another_one(cases_database, nu
     with cases_database.transaction() as session:
         case = store.load_case(session, number)
         for minutes in (0, 9, 11):
-            looks.note(transaction(session, OFFICER, NOW + timedelta(minutes=minutes)), case, "case")
-        looks.note(transaction(session, OFFICER, NOW), case, "history")
+            access_log.note(transaction(session, OFFICER, NOW + timedelta(minutes=minutes)), case, "case")
+        access_log.note(transaction(session, OFFICER, NOW), case, "history")
     assert [look.data.what for look in told()] == ["case", "case", "history"]
 
 

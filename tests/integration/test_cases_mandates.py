@@ -11,8 +11,8 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import OWN_CASE, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
-from services.cases.handling import staff
+from services.cases.casework import staff
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
 from tests.transactions import transaction

@@ -24,7 +24,7 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.cross_region import places
 from services.cases.lists import export
 from services.cases.lists import queries as lists
-from services.cases.mending import counting, documents, figures, queries
+from services.cases.reports.findings import aggregation, documents, queries, totals
 from services.cases.results.photos import ask_for_photo
 from tests.former_databases import stored_before
 from tests.recounted_findings import recount
@@ -90,7 +90,7 @@ class Office:
 
     def count(self):
         self.publish()
-        while counting.count_batch(transaction(self.session)):
+        while aggregation.count_batch(transaction(self.session)):
             pass
 
     def findings(self, month="2026-03", actor=None, **asked):
@@ -184,7 +184,7 @@ def test_ways_to_the_counter_leave_room_for_other_findings(office):
         ),
         {"department": office.name, "month": month},
     )
-    rows = figures.load_findings(office.session, figures.Scope(office.name, None), month)
+    rows = totals.load_findings(office.session, totals.Scope(office.name, None), month)
     assert [(row.kind, row.count) for row in rows] == [*(("counter", n) for n in range(125, 106, -1)), ("slow", 10)]
 
 
@@ -235,16 +235,16 @@ def test_each_number_is_its_list_and_is_recounted_from_the_history(office):
 
 
 def test_a_process_that_ends_in_the_middle_of_a_batch_counts_nothing_twice(office, monkeypatch):
-    monkeypatch.setattr(counting, "EVENTS_AT_ONCE", 7)
+    monkeypatch.setattr(aggregation, "EVENTS_AT_ONCE", 7)
     a_bit_of_everything(office)
     office.publish()
     for _ in range(5):
-        assert counting.count_batch(transaction(office.session))
+        assert aggregation.count_batch(transaction(office.session))
         office.session.execute(text("SAVEPOINT begun"))
         with monkeypatch.context() as dying:
-            dying.setattr(counting.store, "save_position", lambda *_: 1 / 0)
+            dying.setattr(aggregation.store, "save_position", lambda *_: 1 / 0)
             with pytest.raises(ZeroDivisionError):
-                counting.count_batch(transaction(office.session))
+                aggregation.count_batch(transaction(office.session))
         office.session.execute(text("ROLLBACK TO begun"))
     office.count()
     assert office.rows() == office.recounted()
@@ -252,13 +252,13 @@ def test_a_process_that_ends_in_the_middle_of_a_batch_counts_nothing_twice(offic
 
 
 def test_older_cases_are_counted_once_the_newest_first(office, monkeypatch):
-    monkeypatch.setattr(counting, "CASES_AT_ONCE", 20)
+    monkeypatch.setattr(aggregation, "CASES_AT_ONCE", 20)
     numbers = a_bit_of_everything(office)
     office.publish()
     values = {"position": office.position, "older": str(int(max(numbers)) + 1)}
     office.session.execute(text("UPDATE findings_counted SET position = :position, older = :older"), values)
     for _ in range(len(numbers) // 20 + 1):
-        assert counting.count_batch(transaction(office.session))
+        assert aggregation.count_batch(transaction(office.session))
     assert office.rows() == office.recounted()
     assert sum(office.found().values()) == 50
 

@@ -10,14 +10,14 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands as case_commands
 from services.cases import queries
-from services.cases.attachments import moving
+from services.cases.attachments import move_file
 from tests.support.cases.attachments import ENTRYPOINTS, OFFICER, OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures
 from tests.unit.files import PDF, picture
 
 OUTCOME = {"media_type": "application/pdf", "sha256": "00" * 32}
 ENTRYPOINTS |= {
-    "get_attachment_for": moving.get_attachment_for,
-    "move_attachment": moving.move_attachment,
+    "get_attachment_for": move_file.get_attachment_for,
+    "move_attachment": move_file.move_attachment,
     "act_on_case": case_commands.act_on_case,
     "get_case_file": queries.get_case_file,
 }

@@ -9,11 +9,11 @@ import pytest
 from contracts.actors import Actor, Mandate
 from services.cases import commands
 from services.cases.application import Application
+from services.cases.beneficiary_name import list_named, part_of
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.queries import list_drafts
-from services.cases.drafts.starting import get_start
+from services.cases.drafts.start_page import get_start
 from services.cases.lists.queries import list_cases
-from services.cases.named import list_named, part_of
 from services.cases.overview import queries as overview
 from services.cases.progress.queries import list_standing
 from services.cases.results.queries import list_certificates

@@ -26,13 +26,13 @@ from contracts.errors import (
 )
 from services.cases import commands, queries
 from services.cases.application import Application
+from services.cases.casework import deadline_timers, staff
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
 from services.cases.cross_region.places import Office as Place
-from services.cases.handling import staff, timing
 from services.cases.lists import worklist
 from services.cases.officials import commands as officials
 from services.cases.results import queries as result_queries
-from services.cases.work import people
+from services.cases.workflow import roles
 from tests.statements import counting
 from tests.transactions import SHIPPED, opened
 
@@ -85,7 +85,7 @@ class Office:
         found = text("SELECT due_at, data FROM schedule WHERE name = 'case-clock' AND key = :number")
         with opened(self.database, now=until) as tx:
             due_at, data = tx.session.execute(found, {"number": number}).one()
-            timing.pass_time(tx, Due(number, due_at, json.loads(data)))
+            deadline_timers.pass_time(tx, Due(number, due_at, json.loads(data)))
 
     def told(self, number, kind="case."):
         found = text("SELECT body FROM outbox WHERE body LIKE :number AND routing_key LIKE :kind ORDER BY id")
@@ -149,7 +149,7 @@ def test_nobody_can_assign_a_case_to_an_official(office):
     office.act(number, "accept")
     listed = {each["subject"] for each in office.do(office.officer, worklist.list_work, *[None] * 4)["colleagues"]}
     assert office.system.subject in listed
-    official = people.official_of(office.system.subject, *OUYANG.values())
+    official = roles.official_of(office.system.subject, *OUYANG.values())
     assert official not in listed
     with pytest.raises(InvalidInput):
         office.act(number, "assign", details={"to": official})

@@ -10,12 +10,12 @@ from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, store
+from services.cases.casework import notes
+from services.cases.consultations import commands as opinions
+from services.cases.consultations import queries as opinion_queries
 from services.cases.documents import queries as documents
-from services.cases.handling import notes
 from services.cases.lists import next_case, worklist
 from services.cases.lists import queries as lists
-from services.cases.opinions import commands as opinions
-from services.cases.opinions import queries as opinion_queries
 from tests.support.cases.second_officer import CLERK, NOW, Office
 
 UNTIL = "2026-03-03"

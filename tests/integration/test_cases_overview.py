@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from contracts.actors import Actor, Mandate
 from contracts.errors import NotFound, NotPermitted
-from services.cases import commands, own_data
+from services.cases import commands, personal_data_export
 from services.cases.application import Application
-from services.cases.catalogue.guide import COUNTED_AGAIN, Popular
+from services.cases.catalogue.home_page import COUNTED_AGAIN, Popular
 from services.cases.drafts import commands as drafts
 from services.cases.overview import at_counter as at_counter_queries
 from services.cases.overview import commands as offers
@@ -209,7 +209,7 @@ def test_a_certificate_is_offered_anew_before_it_waits(person):
 def test_a_closed_account_leaves_no_choices(person):
     with opened(person.database, actor=person.actor) as tx:
         offers.set_offer(tx, "elderly-card", is_wanted=False)
-        own_data.discard_own_drafts(tx)
+        personal_data_export.discard_own_drafts(tx)
         assert offers.list_declined_offers(tx) == []
 
 

@@ -25,16 +25,16 @@ from contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
 from contracts.events import CaseRatingChanged, CaseRectificationOpened
 from contracts.filters import matches
 from gateway.rpc_methods import cases
-from services.cases import changing, commands, store
+from services.cases import case_changes, commands, store
+from services.cases.applicant_contact import commands as reaching
 from services.cases.attachments.commands import save_checked
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.commands.rating import enter_rating
 from services.cases.partners import commands as agreements
 from services.cases.partners.domain import FilingAgreement
-from services.cases.reaching import commands as reaching
 from services.cases.subscriptions import commands as subscriptions
 from services.cases.subscriptions import webhooks
-from services.cases.work import acting
+from services.cases.workflow import actions
 from services.identity.demo import DEPARTMENTS
 from tests.described import Description
 from tests.id_numbers import new_id_number
@@ -84,9 +84,9 @@ class Town:
             case = store.lock_case(tx.session, number)
             assert case is not None
             case = enter_rating(tx, case, 1, "web")
-            change = acting.rate(case, 2, CaseRatingChanged, channel="web", at=tx.now)
+            change = actions.rate(case, 2, CaseRatingChanged, channel="web", at=tx.now)
             store.save_change(tx.session, change)
-            changing.enter(tx, change.case, CaseRectificationOpened, SYSTEM)
+            case_changes.enter(tx, change.case, CaseRectificationOpened, SYSTEM)
 
     def routed(self, number: str, subscription: str) -> list[str]:
         """Return the types of a case's events that the relay selects for a subscription of the bank in a replay. The
@@ -338,7 +338,7 @@ def test_ratings_that_release_0_4_has_routed_to_a_partner_are_not_sent(
     town: Town, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Its events are in the history and wait for webhooks, and its replicas add more during the upgrade."""
-    monkeypatch.setattr("services.cases.work.case.tells_opinion", lambda _: False)
+    monkeypatch.setattr("services.cases.workflow.case.tells_opinion", lambda _: False)
     own = town.bank.post("/subscriptions", name="own", filter={"departments": [town.partner]})["id"]
     stored, during = (refused_case(town)[1]["number"] for _ in range(2))
     migration = import_module("services.cases.migrations.versions.0082_no_ratings_for_partners")

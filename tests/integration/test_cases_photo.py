@@ -18,7 +18,7 @@ from services.cases.overview import at_counter
 from services.cases.results import commands as printing
 from services.cases.results import photos
 from services.cases.results import queries as results
-from services.cases.results.limits import ResultKeys
+from services.cases.results.rate_limits import ResultKeys
 from tests.seals import SEALS
 from tests.transactions import SHIPPED, transaction
 

@@ -12,11 +12,11 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import NotPermitted
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing
 from services.cases.prefilling.queries import get_known_answers
 from tests.transactions import opened
 
@@ -168,7 +168,7 @@ def test_a_corrected_form_is_compared_anew(citizen):
 def test_a_joint_form_says_who_is_the_applicant(citizen):
     """The insurance asks who applies. The joint form always gives the mother there, even if somebody else files it."""
     form = CATALOGUE.get("birth").description["example"] | {"telephone": "13900000000"}
-    wanted = filing.prepare(CATALOGUE, citizen.actor, Application("birth", form))
+    wanted = application_checks.prepare(CATALOGUE, citizen.actor, Application("birth", form))
     joint = citizen.do(joint_commands.submit_joint_case, wanted)
     cases = {part["item"]: part["number"] for part in joint["parts"]}
     assert citizen.differing(cases["birth-registration"]) == ["telephone"]

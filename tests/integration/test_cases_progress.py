@@ -14,7 +14,7 @@ from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted, TooManyAttempts
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.progress import commands as progress_commands
 from services.cases.progress import encounters, queries
 from services.cases.progress.codes import LINK_DAYS, PROGRESS_ADDRESS, PROGRESS_CASE, Opened, ProgressKeys

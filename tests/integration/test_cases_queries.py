@@ -10,11 +10,11 @@ from sqlalchemy import text
 from chassis.util import pagination
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
-from services.cases import commands, own_data, queries
+from services.cases import commands, personal_data_export, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import queries as lists
-from services.cases.lists import turns
+from services.cases.lists import worklist_order
 from tests.transactions import transaction
 
 CATALOGUE = shipped()
@@ -60,19 +60,19 @@ def numbers_of(answer):
 def test_my_cases_in_full_are_only_my_own(read, submit, citizen):
     numbers = [submit(), submit("sole-trader")]
     submit(actor=Actor(subject=str(uuid.uuid4()), client="web"))
-    first = read(own_data.list_own_cases, citizen, None, 1)
-    rest = read(own_data.list_own_cases, citizen, first["next"], 1)
+    first = read(personal_data_export.list_own_cases, citizen, None, 1)
+    rest = read(personal_data_export.list_own_cases, citizen, first["next"], 1)
     assert numbers_of(first) + numbers_of(rest) == numbers[::-1]
     assert rest["next"] is None
     for case in first["items"] + rest["items"]:
         assert case["form"] == CATALOGUE.get(case["item"]).description["example"]
         assert [entry["event"] for entry in case["history"]] == ["case.submitted"]
-    assert numbers_of(read(own_data.list_own_cases, CLERK, None, None)) == [], (
+    assert numbers_of(read(personal_data_export.list_own_cases, CLERK, None, None)) == [], (
         "cases that a clerk files for others are not the clerk's own"
     )
     for other in (PROGRAM, replace(citizen, act="carol", channel="hall"), Actor(subject="", client="")):
         with pytest.raises(NotPermitted):
-            read(own_data.list_own_cases, other, None, None)
+            read(personal_data_export.list_own_cases, other, None, None)
 
 
 @pytest.mark.parametrize("actor", [CLERK, OFFICER, PROGRAM])
@@ -285,7 +285,7 @@ def test_the_next_case_of_a_worklist_is_found_in_an_index_of_open_cases(cases_da
     ("part", "index"), [(0, "cases_appointed"), (3, "cases_waiting"), (4, "cases_awaiting_applicant")]
 )
 def test_a_worklist_reads_few_of_the_cases_that_officers_work_on(cases_database, part, index):
-    condition = turns.CONDITIONS[part][1].replace(":today", "$1").replace(":me", "$2")
+    condition = worklist_order.CONDITIONS[part][1].replace(":today", "$1").replace(":me", "$2")
     query = f"SELECT number, due_on FROM cases WHERE department = 'x' AND handler IS NULL AND {condition}"  # noqa: S608
     with cases_database.transaction() as session:
         session.execute(text(MANY_IN_WORK))

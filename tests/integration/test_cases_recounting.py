@@ -16,8 +16,8 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
-from services.cases.handling import timing
+from services.cases.casework import deadline_timers
+from services.cases.catalogue.yaml_loader import shipped
 from tests.former_databases import stored_before
 from tests.transactions import opened, transaction
 
@@ -63,10 +63,10 @@ class Office:
         done = set()
 
         def count(session, due):
-            timing.recount_former(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
+            deadline_timers.recount_former(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
             done.add(due.key)
 
-        scheduled_events.run_due(self.database, "cases", timing.RECOUNT, count, datetime.now(UTC))
+        scheduled_events.run_due(self.database, "cases", deadline_timers.RECOUNT, count, datetime.now(UTC))
         return done
 
     def due(self, number):

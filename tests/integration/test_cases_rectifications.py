@@ -14,7 +14,7 @@ from contracts.events import RatingChanged, RatingGiven, RectificationClosed, Re
 from contracts.events.rectifications import HISTORY_OF
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.transactions import transaction
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

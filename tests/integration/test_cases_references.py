@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.lists import persons, queries
+from services.cases.lists import person_search, queries
 from services.cases.progress.codes import ProgressKeys
 from services.cases.references import store
 from services.cases.references.domain import MAX_LENGTH, require_reference
@@ -52,7 +52,7 @@ def test_staff_find_a_case_by_its_code_and_its_last_digits(cases_database, numbe
     with cases_database.transaction() as session:
 
         def found(actor, said):
-            listed = persons.list_cases_of(transaction(session, actor), "nobody", said, keys)
+            listed = person_search.list_cases_of(transaction(session, actor), "nobody", said, keys)
             return number in [case["number"] for case in listed["items"]]
 
         for said in (code, code.upper(), number[-4:], number[-9:], f"尾号{number[-5:]}", f"尾號 {number[-4:]}"):

@@ -18,15 +18,15 @@ from contracts.id_numbers import with_check_digit
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
 from onehall.local.fakes.population_registry import Register
 from services.cases import commands as case_commands
-from services.cases import seals
+from services.cases import encryption
 from services.cases import store as case_store
 from services.cases.application import Application
-from services.cases.evidence import deciding, offering, queries
-from services.cases.evidence.releasing import release_uncovered
+from services.cases.evidence import applicant_decisions, fetchable_documents, queries
+from services.cases.evidence.uncovered_requests import release_uncovered
 from services.cases.registries import commands
 from services.cases.registries.adapter import Result
 from services.cases.registries.commands import MOST_EACH, TAKEN_FOR
-from services.cases.sources import agreeing, store
+from services.cases.sources import agreement_commands, store
 from services.cases.sources import commands as sources
 from services.cases.sources.tables import registry_questions
 from services.cases.views import entry_view
@@ -211,7 +211,7 @@ def test_without_an_agreement_it_is_not_offered_and_not_asked(hall):
 def test_a_form_offers_what_may_be_asked_and_a_filing_stands_though_the_agreement_has_ended_meanwhile(hall):
     def offered():
         description = CATALOGUE.get(ITEM).description
-        found = offering.with_fetched(hall.opens(), CATALOGUE, description)["fetched"]
+        found = fetchable_documents.with_fetched(hall.opens(), CATALOGUE, description)["fetched"]
         return [each for each in found if each["document"] == DOCUMENT]
 
     [birth] = offered()
@@ -249,7 +249,7 @@ def test_what_is_open_when_an_agreement_ends_is_the_applicants_to_bring(hall, ho
         hall.end()
     else:
         with hall.database.transaction() as session:
-            agreeing.extend_agreement(session, HOSPITAL, "R 1", hall.now + HOUR, hall.now)
+            agreement_commands.extend_agreement(session, HOSPITAL, "R 1", hall.now + HOUR, hall.now)
         assert release_uncovered(hall.opens()) == 0
         hall.now += HOUR
     assert release_uncovered(hall.opens()) == 1
@@ -377,7 +377,9 @@ def test_a_form_that_is_corrected_is_compared_anew(hall):
 
 def correct(hall, case, fields=None, versions="*"):
     with hall.database.transaction() as session:
-        return deciding.correct_form(transaction(session, hall.citizen, hall.now), case, DOCUMENT, fields, versions)
+        return applicant_decisions.correct_form(
+            transaction(session, hall.citizen, hall.now), case, DOCUMENT, fields, versions
+        )
 
 
 def file_of(hall, case):
@@ -426,7 +428,7 @@ def test_a_form_is_put_right_only_on_the_version_that_was_read_and_while_the_cas
     stranger = replace(hall.citizen, subject=str(uuid.uuid4()))
     for actor in (stranger, OFFICER):
         with hall.database.transaction() as session, pytest.raises(NotFound):
-            deciding.correct_form(
+            applicant_decisions.correct_form(
                 transaction(session, actor, id_number=hall.id_number, now=hall.now), case, DOCUMENT, None, "*"
             )
     with hall.database.transaction() as session:
@@ -504,7 +506,7 @@ def test_plain_http_is_for_local_runs_only(hall):
 def test_what_was_sealed_with_a_lost_key_holds_nothing_else_up(hall):
     lost = hall.ask()
     with hall.database.transaction() as session:
-        other = Seal("B" * 43, seals.QUESTIONS).close(b"{}", hall.row(lost).id.encode())
+        other = Seal("B" * 43, encryption.QUESTIONS).close(b"{}", hall.row(lost).id.encode())
         session.execute(update(registry_questions).where(registry_questions.c.evidence == lost).values(keys=other))
     hall.ask()
     assert hall.work() == 1

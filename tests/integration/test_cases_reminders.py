@@ -12,16 +12,16 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
 from services.cases import queries as case_queries
+from services.cases.applicant_contact import commands as reaching
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
-from services.cases.handling import timing
+from services.cases.casework import deadline_timers
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import worklist
 from services.cases.progress import queries
-from services.cases.reaching import commands as reaching
 from services.cases.reminders import commands as reminders
 from services.cases.results import commands as results
 from services.cases.results.domain import REVOCATION_REASONS
-from services.cases.results.issuing import RENEWAL
+from services.cases.results.issuance import RENEWAL
 from tests.transactions import opened, transaction
 
 CATALOGUE = shipped()
@@ -84,7 +84,7 @@ class Hall:
     def state_on(self, number, day):
         """Run the clock of a case on this day. Return its status and the applicant's last day."""
         with opened(self.database, now=morning(day)) as tx:
-            case = timing.pass_time(tx, scheduled_events.Due(number, tx.now, {}))
+            case = deadline_timers.pass_time(tx, scheduled_events.Due(number, tx.now, {}))
             reaching.follow_clock(tx, case)
         return case.status, case.answer_by
 

@@ -11,12 +11,12 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import places
 from services.cases.drafts import commands as drafting
 from services.cases.drafts import queries as drafts
-from services.cases.drafts import renewing
-from services.cases.drafts.starting import get_start
+from services.cases.drafts import renewal
+from services.cases.drafts.start_page import get_start
 from services.cases.results import queries
 from services.cases.results.commands import revoke_result
 from tests.transactions import opened
@@ -65,7 +65,7 @@ class Holder:
             return query(tx, *args)
 
     def renew(self, number, **more):
-        return self.ask(renewing.renew_certificate, f"{number}-1", self.account, **more)
+        return self.ask(renewal.renew_certificate, f"{number}-1", self.account, **more)
 
     def draft(self, draft):
         return self.ask(drafts.get_draft, draft)["draft"]

@@ -16,15 +16,15 @@ from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
+from services.cases.duplicate_claims import commands as repeats
+from services.cases.duplicate_claims import queries as repeated
+from services.cases.encryption import AnswerHashes, seals_of
+from services.cases.joint import application_checks as joint_filing
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing as joint_filing
 from services.cases.joint_parts import store as joint_parts
 from services.cases.joint_parts.domain import JointCase
 from services.cases.joint_parts.store import Held
 from services.cases.overview import at_counter
-from services.cases.repeats import commands as repeats
-from services.cases.repeats import queries as repeated
-from services.cases.seals import AnswerHashes, seals_of
 from tests.seals import KEY, SEALS
 from tests.statements import counting
 from tests.transactions import SHIPPED, transaction

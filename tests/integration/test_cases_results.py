@@ -19,7 +19,7 @@ from services.cases.cross_region import places
 from services.cases.progress import encounters
 from services.cases.results import commands as commands_of_results
 from services.cases.results import domain, queries
-from services.cases.results.limits import VERIFY_ADDRESS
+from services.cases.results.rate_limits import VERIFY_ADDRESS
 from tests.processes import wait_until
 from tests.support.cases.results import CATALOGUE, CLERK, KEYS, NOW, OFFICER, SUPERVISOR, Office
 from tests.transactions import transaction

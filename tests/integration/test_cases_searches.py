@@ -8,9 +8,9 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import ServiceUnavailable
-from services.cases.mending import queries
-from services.cases.searches import store
-from services.cases.searches.masking import mask_searches
+from services.cases.failed_searches import store
+from services.cases.failed_searches.masking import mask_searches
+from services.cases.reports.findings import queries
 from tests.transactions import transaction
 
 LAST, TODAY = date(2024, 5, 31), date(2024, 6, 1)

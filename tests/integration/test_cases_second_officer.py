@@ -10,14 +10,14 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
-from services.cases.declarations import checking
+from services.cases.declarations import verification
 from services.cases.lists import worklist
 from services.cases.results import commands as results
 from services.cases.results import queries as result_queries
 from services.cases.results import store as result_store
-from services.cases.results.limits import ResultKeys
-from services.cases.results.newer import get_newer
-from services.cases.taking_back import commands as taking_back
+from services.cases.results.newer_certificate import get_newer
+from services.cases.results.rate_limits import ResultKeys
+from services.cases.second_officer_confirmation import commands as taking_back
 from tests.seals import KEY, SEALS
 from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
 from tests.transactions import SHIPPED
@@ -180,7 +180,7 @@ def test_a_request_to_revoke_stays_when_a_colleague_confirms_the_declarations(ca
     declared = next(each["code"] for each in documents if each.get("may_be_declared"))
     number = office.approve("sole-trader", declares=(declared,))
     request = office.do(office.approver, taking_back.ask, number, "revoke", reason="misused", note="because")
-    office.do(office.third, checking.record, number, "confirmed", None)
+    office.do(office.third, verification.record, number, "confirmed", None)
     office.do(office.colleague, taking_back.confirm, number, request)
     assert office.status(number) == "revoked"
 
@@ -217,7 +217,7 @@ def test_two_officers_find_a_declaration_untrue(cases_database):
     declared = next(each["code"] for each in documents if each.get("may_be_declared"))
     number = office.approve("sole-trader", declares=(declared,))
     with pytest.raises(NotPermitted) as refused:
-        office.do(office.approver, checking.record, number, "untrue", "because", at=NOW)
+        office.do(office.approver, verification.record, number, "untrue", "because", at=NOW)
     assert refused.value.args == ("untrue", SECOND_OFFICER)
     request = office.do(office.approver, taking_back.ask, number, "untrue", note="no such room")
     office.do(office.colleague, taking_back.confirm, number, request)

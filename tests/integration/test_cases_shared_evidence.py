@@ -15,8 +15,8 @@ from contracts.id_numbers import with_check_digit
 from services.cases import commands
 from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.evidence import consenting, offering, queries, store
-from services.cases.evidence.releasing import release_uncovered
+from services.cases.evidence import consent, fetchable_documents, queries, store
+from services.cases.evidence.uncovered_requests import release_uncovered
 from services.cases.joint_parts import store as joint_cases
 from tests.support.cases.shared_evidence import (
     CARD,
@@ -46,7 +46,7 @@ def birth(cases_database):
 
 def test_the_joint_form_asks_once_and_names_every_part_that_it_is_for(birth):
     at = partial(opened, birth.database, now=NOW, catalogue=CATALOGUE)
-    described = partial(offering.with_fetched, at, CATALOGUE, CATALOGUE.get("birth").description)
+    described = partial(fetchable_documents.with_fetched, at, CATALOGUE, CATALOGUE.get("birth").description)
     offered = described()["fetched"][0]
     assert [each["item"] for each in offered["items"]] == list(PARTS)
     birth.end()
@@ -247,7 +247,7 @@ def test_a_paper_that_was_good_until_yesterday_is_asked_for_anew_for_all(birth):
     birth.decide(INSURANCE, "decline")
     with birth.database.transaction() as session:
         tx = transaction(session, birth.citizen, NOW + timedelta(days=8), CATALOGUE)
-        consenting.consent(tx, birth.numbers()[INSURANCE], DOCUMENT)
+        consent.consent(tx, birth.numbers()[INSURANCE], DOCUMENT)
     assert birth.statuses() == {REGISTRATION: "asked", INSURANCE: "asked"}
 
 
@@ -262,7 +262,7 @@ def test_what_one_part_used_of_an_answer_for_another_serves_the_next_case(birth)
     with birth.database.transaction() as session:
         number = commands.submit_case(transaction(session, catalogue=CATALOGUE, now=NOW), filed)["number"]
         assert (
-            consenting.consent(transaction(session, birth.citizen, catalogue=CATALOGUE, now=NOW), number, DOCUMENT)[
+            consent.consent(transaction(session, birth.citizen, catalogue=CATALOGUE, now=NOW), number, DOCUMENT)[
                 "status"
             ]
             == "provided"

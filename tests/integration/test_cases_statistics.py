@@ -13,8 +13,8 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from services.cases import commands
 from services.cases import store as case_store
-from services.cases.statistics import store
-from services.cases.work.states import OPEN
+from services.cases.reports.statistics import store
+from services.cases.workflow.states import OPEN
 from tests.support.cases.statistics import NOW, Office
 from tests.transactions import transaction
 

@@ -29,8 +29,8 @@ from contracts.errors import (
     TooManySubscriptions,
     TooManyWaiting,
 )
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.service import CasesService
 from services.cases.subscriptions import commands, domain, queries
 from services.cases.subscriptions.webhooks import NewWebhook

@@ -11,10 +11,10 @@ from cli.doctor import manual_repairs
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.progress import queries as progress
+from services.cases.results import account_merge, queries
 from services.cases.results import commands as results
-from services.cases.results import joining, queries
-from services.cases.results.limits import ResultKeys
-from services.cases.results.newer import get_newer
+from services.cases.results.newer_certificate import get_newer
+from services.cases.results.rate_limits import ResultKeys
 from tests.seals import KEY
 from tests.support.cases.certificate_succession import CLERK, SUPERVISOR, Holder, at
 from tests.transactions import opened
@@ -256,7 +256,7 @@ def test_who_had_a_permit_in_each_of_two_accounts_has_the_latest_one(holder, cas
             "UPDATE results SET holder = :account WHERE holder = :former",
         ):
             tx.session.execute(text(statement), both)
-        joining.settle(tx, holder.citizen.subject)
+        account_merge.settle(tx, holder.citizen.subject)
     day = FIRST + timedelta(days=10)
     assert [number for number, _ in holder.valid(day)] == [newer]
     holder.revoke(newer, day)

@@ -12,15 +12,15 @@ from contracts.actors import WORK_SCOPE, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue import live, store
-from services.cases.catalogue.files import shipped
+from services.cases.case_systems import commands as systems
+from services.cases.case_systems.queries import get_systems
+from services.cases.catalogue import cache, store
 from services.cases.catalogue.model import Catalogue
-from services.cases.lists import assigning, worklist
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.lists import bulk_assignment, worklist
 from services.cases.lists import queries as lists
 from services.cases.officials import commands as officials
 from services.cases.progress import queries as progress
-from services.cases.systems import commands as systems
-from services.cases.systems.queries import get_systems
 from tests.statements import counting
 from tests.transactions import opened, transaction
 
@@ -70,7 +70,7 @@ class Office:
     def catalogue(self) -> Catalogue:
         """Return the catalogue as each process has it in memory, with the systems that were chosen."""
         with self.database.transaction() as session:
-            return Catalogue(CATALOGUE.all(), systems=live.systems_of(CATALOGUE.all(), store.list_systems(session)))
+            return Catalogue(CATALOGUE.all(), systems=cache.systems_of(CATALOGUE.all(), store.list_systems(session)))
 
     def act(self, actor, number, action, **asked):
         with self.by(actor) as tx:
@@ -136,7 +136,7 @@ def test_several_cases_are_assigned_to_a_system_at_once_and_nobody_is_told(offic
     office.call()
     numbers = [office.file(), office.file()]
     with office.by(OFFICER) as tx:
-        done = assigning.assign_cases(tx, [office.system.subject], dict.fromkeys(numbers, 1))
+        done = bulk_assignment.assign_cases(tx, [office.system.subject], dict.fromkeys(numbers, 1))
         notices = tx.session.execute(
             text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'work.%' AND body LIKE :whom"),
             {"whom": f"%{office.system.subject}%"},

@@ -20,14 +20,14 @@ from contracts.errors import InvalidInput
 from gateway.files.store import FileStore
 from services.cases import commands, queries
 from services.cases import store as cases
+from services.cases.applicant_contact import commands as reaching
+from services.cases.applicant_contact.queries import list_postal_addresses
 from services.cases.attachments import commands as attachments
+from services.cases.casework import deadline_timers, staff
 from services.cases.cross_region import places
 from services.cases.documents import outstanding
-from services.cases.handling import staff, timing
 from services.cases.lists import queries as lists
 from services.cases.progress.queries import list_standing
-from services.cases.reaching import commands as reaching
-from services.cases.reaching.queries import list_postal_addresses
 from services.cases.references.store import find_cases
 from tests.command_line import call_command
 from tests.former_systems import TABLES, FormerSystem, as_csv, when
@@ -166,7 +166,7 @@ def test_nobody_hears_of_the_past_and_what_comes_later_is_reported(run, system, 
     ((due,),) = rows(cases_database, "SELECT due_at FROM schedule WHERE name = 'case-clock' AND key = :key", key=here)
     assert due > datetime.now(UTC)
     with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=places.read()) as tx:
-        timing.pass_time(tx, timing.Due(here, due, {}))
+        deadline_timers.pass_time(tx, deadline_timers.Due(here, due, {}))
         said = rows_in(
             tx.session, "SELECT body::json ->> 'type' FROM outbox WHERE subject = :s ORDER BY sequence", here
         )
@@ -274,7 +274,7 @@ def test_a_column_or_the_officer_says_what_is_missing_and_no_such_case_lapses(ru
         # a reminder that names nothing is no request
         reaching.note_delivery(tx, unnamed, is_reached=True)
         for here in (named, unnamed):
-            assert timing.pass_time(tx, timing.Due(here, tx.now, {})).status == "correction_requested"
+            assert deadline_timers.pass_time(tx, deadline_timers.Due(here, tx.now, {})).status == "correction_requested"
     assert (read(named), read(unnamed)) == (("unreached", ["租房合同"]), ("unnamed", []))
     with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
         with pytest.raises(InvalidInput):

@@ -12,8 +12,8 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged, 
 from services.cases import commands as case_commands
 from services.cases import queries as case_queries
 from services.cases.application import Application
-from services.cases.texts import commands, queries, store
-from services.cases.texts.demo import seed_texts
+from services.cases.standard_texts import commands, queries, store
+from services.cases.standard_texts.demo import seed_texts
 from tests.statements import counting
 from tests.transactions import SHIPPED, opened
 

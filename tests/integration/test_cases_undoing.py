@@ -7,7 +7,7 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases import queries
-from services.cases.undoing import commands as undoing
+from services.cases.undo_entry import commands as undoing
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 from tests.transactions import transaction
 

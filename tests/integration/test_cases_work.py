@@ -16,12 +16,12 @@ from chassis.util.pagination import encode
 from contracts.actors import Actor
 from contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases import commands, queries, store
+from services.cases.casework import deadline_timers, notes, staff
 from services.cases.cross_region import places
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
-from services.cases.handling import notes, staff, timing
-from services.cases.lists import assigning, next_case, officers, worklist
+from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.progress import queries as progress
-from services.cases.work import states
+from services.cases.workflow import states
 from tests.processes import SLOW
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work
 from tests.transactions import transaction
@@ -406,7 +406,7 @@ def test_dates_of_a_year_that_was_not_published_are_counted_once_it_is(work, cas
 
     def due(calendars):
         with cases_database.transaction() as session:
-            timing.count_anew(transaction(session, now=now, calendars=calendars), number)
+            deadline_timers.count_anew(transaction(session, now=now, calendars=calendars), number)
             return queries.get_case(transaction(session, work.citizen), number)["due"]
 
     found = [due(calendars) for calendars in (UNPUBLISHED, Everywhere(Mainland(announced)))]
@@ -661,7 +661,7 @@ def office(work):
 
 def assign(work, actor, to, *chosen):
     with work.database.transaction() as session:
-        return assigning.assign_cases(transaction(session, actor, NOW), to, *chosen)
+        return bulk_assignment.assign_cases(transaction(session, actor, NOW), to, *chosen)
 
 
 def figures(work, supervisor, *officers):

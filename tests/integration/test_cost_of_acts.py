@@ -12,8 +12,8 @@ from contracts.envelope import Envelope
 from contracts.events import CaseSubmitted
 from services.cases import commands
 from services.cases.application import Application
+from services.cases.casework import staff
 from services.cases.drafts import commands as drafts
-from services.cases.handling import staff
 from services.notify.commands import tell_applicant
 from services.rating.encounters.commands import keep_encounter
 from tests.rating_transactions import rating_transaction

@@ -15,11 +15,11 @@ from contracts.actors import Actor
 from contracts.id_numbers import with_check_digit
 from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import chosen, list_findings
-from services.cases.mending import counting
-from services.cases.mending.queries import get_findings
-from services.rating.saying import store as said_store
-from services.rating.saying.grouping import group
-from services.rating.saying.queries import get_said
+from services.cases.reports.findings import aggregation
+from services.cases.reports.findings.queries import get_findings
+from services.rating.topics import store as said_store
+from services.rating.topics.grouping import group
+from services.rating.topics.queries import get_said
 from tests.rating_transactions import rating_transaction
 from tests.transactions import transaction
 
@@ -51,7 +51,7 @@ def session(cases_database):
             ),
             {"start": start, "numbers": numbers},
         )
-        while counting.count_batch(transaction(session)):
+        while aggregation.count_batch(transaction(session)):
             pass
         yield session
         session.rollback()

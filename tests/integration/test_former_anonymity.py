@@ -15,8 +15,8 @@ from sqlalchemy import text
 
 from chassis.migrate import migrate
 from services.rating.domain import RatedCase
-from services.rating.encounters import answers
-from services.rating.encounters.anonymity import hash_of
+from services.rating.encounters import anonymous_replies
+from services.rating.encounters.anonymous_store import hash_of
 from services.rating.store import insert_invitation
 from tests.former_databases import stored_before
 from tests.nights import NIGHT, pass_night
@@ -242,7 +242,10 @@ def test_the_ratings_are_there_with_what_enough_people_share(former, people):
     assert sorted(map(str, work)) == sorted(str(row[1:]) for row in map(tuple, told))
     for each in people:
         with former.transaction() as session:
-            assert answers.get_anonymous_rating(rating_transaction(session), each["code"])["comment"] == each["words"]
+            assert (
+                anonymous_replies.get_anonymous_rating(rating_transaction(session), each["code"])["comment"]
+                == each["words"]
+            )
 
 
 def test_the_figures_have_all_of_them_in_the_next_edition(former, people):

@@ -17,7 +17,7 @@ from contracts.broker_accounts import NAMES
 from onehall.local import database
 from onehall.local.environment import broker_account
 from onehall.local.platform import Platform
-from services.identity import broker_rights
+from services.identity import broker_permissions
 
 
 @pytest.fixture(autouse=True)
@@ -27,7 +27,9 @@ def nothing_told() -> Iterator[None]:
 
 
 def seen_by(servers: Platform, account: str) -> object:
-    broker_rights.look(broker_account(account, servers.ports, servers.secret, {})["ONEHALL_BROKER_MANAGEMENT_URL"], "/")
+    broker_permissions.look(
+        broker_account(account, servers.ports, servers.secret, {})["ONEHALL_BROKER_MANAGEMENT_URL"], "/"
+    )
     return statusz.told().get(BROKER_RIGHTS)
 
 

@@ -15,14 +15,14 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.events import DataViewed
-from services.identity.access_log import commands, cuts, queries, retention, sealing, store
-from services.identity.access_log.domain import Cut, Entry, Link, Look, kept_since
+from services.identity.audit_log import commands, hash_chain, prune_records, queries, retention, store
+from services.identity.audit_log.domain import Cut, Entry, Link, Look, kept_since
+from services.identity.encryption import Seal
 from services.identity.persons import contacts
-from services.identity.sealing import Seal
 from tests.integration.identity_driver import COOKIE_KEY
 
-SEAL = Seal(COOKIE_KEY, sealing.PURPOSE)
-OTHER_SEAL = Seal(COOKIE_KEY.replace("a", "b"), sealing.PURPOSE)
+SEAL = Seal(COOKIE_KEY, hash_chain.PURPOSE)
+OTHER_SEAL = Seal(COOKIE_KEY.replace("a", "b"), hash_chain.PURPOSE)
 OFFICER = "an-officer"
 NUMBER = "202611240000012"
 SWAPPED = """
@@ -78,7 +78,7 @@ def chain(driver, account):
         for minute in range(5):
             entry = Entry(str(uuid.uuid4()), driver.now + timedelta(minutes=minute), look_at(account))
             store.append(session, [entry])
-        sealing.seal_new_entries(Within(session), SEAL)
+        hash_chain.seal_new_entries(Within(session), SEAL)
         session.execute(text("ALTER TABLE access_log DISABLE TRIGGER USER"))
         session.execute(text("ALTER TABLE access_log_head DISABLE TRIGGER USER"))
         yield session
@@ -86,7 +86,7 @@ def chain(driver, account):
 
 
 def verify(session, known=None, seal=SEAL):
-    return sealing.verify(Within(session), seal, known)
+    return hash_chain.verify(Within(session), seal, known)
 
 
 def last_position(session):
@@ -240,7 +240,7 @@ def test_nobody_else_reads_anothers_log(entries, account, actor):
 def test_the_database_refuses_to_change_the_log(driver, account, change):
     with driver.database.transaction() as session:
         commands.note_act(driver.tx(session), look_at(account))
-    sealing.seal_new_entries(driver.database, SEAL)
+    hash_chain.seal_new_entries(driver.database, SEAL)
     with pytest.raises(IntegrityError), driver.database.transaction() as session:
         session.execute(text(change))
 
@@ -252,11 +252,11 @@ def test_a_whole_chain_is_said_to_be_whole_and_its_end_is_known_again(chain):
 
 
 def test_many_batches_are_one_chain(driver, account, monkeypatch):
-    monkeypatch.setattr(sealing, "BATCH", 3)
+    monkeypatch.setattr(hash_chain, "BATCH", 3)
     with driver.database.transaction() as session:
         for _ in range(8):
             commands.note_act(driver.tx(session), look_at(account))
-        assert sealing.seal_new_entries(Within(session), SEAL) >= 8
+        assert hash_chain.seal_new_entries(Within(session), SEAL) >= 8
         assert (verify(session).fault, verify(session).end.position) == (None, last_position(session))
         session.rollback()
 
@@ -266,9 +266,9 @@ def test_two_that_seal_at_once_make_one_chain(driver, account):
         commands.note_act(driver.tx(session), look_at(account))
     with driver.database.transaction() as one:
         assert store.try_lock(one)
-        assert sealing.seal_new_entries(driver.database, SEAL) == 0
-    assert sealing.seal_new_entries(driver.database, SEAL) >= 1
-    assert sealing.verify(driver.database, SEAL).fault is None
+        assert hash_chain.seal_new_entries(driver.database, SEAL) == 0
+    assert hash_chain.seal_new_entries(driver.database, SEAL) >= 1
+    assert hash_chain.verify(driver.database, SEAL).fault is None
 
 
 @pytest.mark.parametrize(
@@ -310,7 +310,7 @@ def test_a_chain_that_was_made_anew_without_the_key_does_not_end_well(chain):
 def test_a_log_that_was_set_back_as_a_whole_is_found_by_an_end_that_was_kept(chain, driver, account):
     older, sealed = last_position(chain), store.load_head(chain)[0]
     commands.note_act(driver.tx(chain), look_at(account))
-    sealing.seal_new_entries(Within(chain), SEAL)
+    hash_chain.seal_new_entries(Within(chain), SEAL)
     kept = verify(chain).end
     chain.execute(text("DELETE FROM access_log WHERE position > :older"), {"older": older})
     store.save_head(chain, sealed)
@@ -323,7 +323,7 @@ def test_a_log_that_was_set_back_as_a_whole_is_found_by_an_end_that_was_kept(cha
 def test_nothing_is_sealed_behind_an_end_that_is_gone(chain, driver, account):
     chain.execute(text("DELETE FROM access_log_head"))
     commands.note_act(driver.tx(chain), look_at(account))
-    assert sealing.seal_new_entries(Within(chain), SEAL) == 0
+    assert hash_chain.seal_new_entries(Within(chain), SEAL) == 0
     assert store.count_unsealed(chain) == 1
 
 
@@ -340,7 +340,7 @@ def old_chain(chain, driver, account):
     now = driver.now.replace(year=driver.now.year + YEARS + 1, day=28)
     for _ in range(2):
         store.append(chain, [Entry(str(uuid.uuid4()), now, look_at(account))])
-        sealing.seal_new_entries(Within(chain), SEAL)
+        hash_chain.seal_new_entries(Within(chain), SEAL)
     chain.execute(text("ALTER TABLE access_log ENABLE TRIGGER USER"))
     return chain, now
 
@@ -366,7 +366,7 @@ def test_it_is_cut_piece_by_piece_and_goes_on_until_nothing_is_left(old_chain, a
     assert session.execute(text("SELECT count(*) FROM access_log")).scalar_one() == 0
     assert (verify(session).fault, verify(session).end) == (None, end)
     commands.note_act(driver.tx(session, now=now), look_at(account))
-    sealing.seal_new_entries(Within(session), SEAL)
+    hash_chain.seal_new_entries(Within(session), SEAL)
     assert (verify(session).fault, verify(session).end.position) == (None, end.position + 1)
 
 
@@ -405,9 +405,9 @@ def test_what_is_done_to_a_cut_or_behind_it_is_found(old_chain, change, place):
 def test_who_has_not_the_key_cannot_call_it_a_cut(old_chain):
     session, now = old_chain
     stored = store.load_sealed(session, last_position(session) - 3, 1)[0][0]
-    previous = cuts.load_last(session, SEAL)
+    previous = prune_records.load_last(session, SEAL)
     forged = Cut.after(previous, stored, kept_since(now, YEARS), now)
-    cuts.save(session, OTHER_SEAL, forged)
+    prune_records.save(session, OTHER_SEAL, forged)
     assert f"removal {forged.number} was not made by OneHall" in str(verify(session).fault)
     assert retention.prune(Within(session), SEAL, YEARS, now) == 0
 

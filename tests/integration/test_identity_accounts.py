@@ -12,17 +12,17 @@ from sqlalchemy import select, text
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, SessionEnded, SignInRefused, UsernameTaken
-from services.identity import commands, demo, passwords, registering, store, tables
+from services.identity import account_creation, commands, demo, password_hashing, store, tables
 from services.identity.accounts.domain import Account, DemoDataInProduction
 from services.identity.clients.domain import Client
+from services.identity.encryption import hash_secret
 from services.identity.identifiers.domain import Particulars
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
 from services.identity.persons import contacts
-from services.identity.sealing import hash_secret
 from services.identity.sessions import commands as sessions
 from services.identity.sessions import store as sessions_store
 from services.identity.sessions.queries import get_session
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
 from services.identity.web_sessions import store as web_store
 from services.identity.web_sessions.commands import end_web_session, save_web_session, use_web_session
 from services.notify.domain import CHANNELS
@@ -47,7 +47,7 @@ def sign_in(driver, username, password, offload=at_once):
 
 def register(driver, account, password, email="n@x"):
     particulars = Particulars(email=email)
-    return registering.register_account(driver.as_call(), account, particulars, password)
+    return account_creation.register_account(driver.as_call(), account, particulars, password)
 
 
 def events_of(driver, subject):
@@ -102,7 +102,7 @@ def test_a_stranger_hears_nothing_and_waits_as_long(driver, username, password):
 
     with pytest.raises(SignInRefused):
         sign_in(driver, username, password, offload)
-    assert offloaded == [passwords.is_password]
+    assert offloaded == [password_hashing.is_password]
 
 
 def test_a_wrong_password_is_refused(driver):
@@ -128,7 +128,7 @@ def test_an_old_hash_becomes_a_stronger_one_at_the_next_sign_in(driver):
     with driver.database.transaction() as transaction:
         _, renewed = store.get_password_hash(transaction, account.username)
     assert renewed not in (weak, strong)
-    assert not passwords.is_outdated(renewed)
+    assert not password_hashing.is_outdated(renewed)
     sign_in(driver, account.username, PASSWORD)
 
 

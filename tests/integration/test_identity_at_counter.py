@@ -13,25 +13,25 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity import store as identity_store
 from services.identity import tables
-from services.identity.access_log.queries import list_counter_accounts, list_entries
+from services.identity.access_disputes.commands import report_look
+from services.identity.access_disputes.queries import list_own
+from services.identity.account_recovery import assisted, password_reset
+from services.identity.account_recovery.store import find_person
+from services.identity.audit_log.queries import list_counter_accounts, list_entries
+from services.identity.counter_presence.commands import prove_by_id_number
+from services.identity.counter_presence.identity_checks import checks_of
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import Particulars
-from services.identity.limits import store as limit_store
-from services.identity.limits.domain import COUNTER_ACCOUNT
-from services.identity.look_reports.commands import report_look
-from services.identity.look_reports.queries import list_own
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.login.rate_limits import limit_sign_in
 from services.identity.mandates import commands as mandates
 from services.identity.mandates import store as mandate_store
-from services.identity.persons import assurance_levels, at_counter
-from services.identity.persons.registry import Outcome
-from services.identity.postal import commands as postal
-from services.identity.presence.checks import checks_of
-from services.identity.presence.commands import prove_by_id_number
-from services.identity.recovery import assisted, finishing
-from services.identity.recovery.store import find_person
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
-from services.identity.signing_in.tries import limit_sign_in
+from services.identity.persons import assurance_levels, counter_registration
+from services.identity.persons.registry_client import Outcome
+from services.identity.postal_addresses import commands as postal
+from services.identity.rate_limits import store as limit_store
+from services.identity.rate_limits.domain import COUNTER_ACCOUNT
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import race
 from tests.support.identity.counter import join, say
@@ -62,7 +62,7 @@ class Register:
 
 
 def register(driver, clerk, number, name=NAME, registry=None):
-    return at_counter.register_at_counter(driver.as_call(clerk), registry, number, name)
+    return counter_registration.register_at_counter(driver.as_call(clerk), registry, number, name)
 
 
 def fault_of(driver, clerk, number, name=NAME, registry=None):
@@ -242,7 +242,7 @@ def opened(driver, clerk):
 
 def test_with_the_card_the_person_gets_a_password_and_signs_in_by_the_number(driver, clerk, opened):
     handed = assisted.begin_at_counter(driver.as_call(clerk), opened)
-    finishing.finish_link(driver.as_call(), handed["code"], NEW, None)
+    password_reset.finish_link(driver.as_call(), handed["code"], NEW, None)
 
     def by_user_name(username):
         return by_password.sign_in(driver.as_call(), username, NEW, Browser("web"))
@@ -350,7 +350,7 @@ def test_name_and_number_alone_open_nothing(driver, opened):
 @pytest.mark.attack("a clerk gives somebody's cases to a stranger's account")
 def test_an_account_with_a_sign_in_of_its_own_is_joined_to_none(driver, clerk, opened):
     handed = assisted.begin_at_counter(driver.as_call(clerk), opened)
-    finishing.finish_link(driver.as_call(), handed["code"], NEW, None)
+    password_reset.finish_link(driver.as_call(), handed["code"], NEW, None)
     account = driver.register()
     say(driver, account, opened)
     with pytest.raises(InvalidInput):

@@ -9,11 +9,11 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from chassis.util import request_context
-from services.identity.codes import commands as codes
-from services.identity.codes.domain import Recipient
 from services.identity.keys import LimitKeys
-from services.identity.limits import store
-from services.identity.limits.domain import PROTOCOL_ADDRESS
+from services.identity.otp import commands as codes
+from services.identity.otp.domain import Recipient
+from services.identity.rate_limits import store
+from services.identity.rate_limits.domain import PROTOCOL_ADDRESS
 from tests.integration.identity_driver import (
     BASE,
     CHALLENGE,

@@ -7,13 +7,13 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, SessionEnded
-from services.identity.access_log.queries import list_entries
-from services.identity.persons import at_counter
-from services.identity.persons.by_authority import prove_by_authority
-from services.identity.persons.known_facts import get_known_facts
-from services.identity.postal.domain import require_hand
-from services.identity.presence.store import is_served
-from services.identity.web_sessions import visits
+from services.identity.audit_log.queries import list_entries
+from services.identity.counter_presence.store import is_served
+from services.identity.persons import counter_registration
+from services.identity.persons.prefill_facts import get_known_facts
+from services.identity.persons.written_authority import prove_by_authority
+from services.identity.postal_addresses.domain import require_hand
+from services.identity.web_sessions import counter_visits
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import claims_of
 from tests.support.identity.token_exchange import citizen, clerk, presence  # noqa: F401 (fixtures)
@@ -31,7 +31,7 @@ class Counter:
 
     def open(self, proof):
         with self.driver.database.transaction() as session:
-            return visits.open_visit(self.driver.provider(session), self.driver.token, proof)
+            return counter_visits.open_visit(self.driver.provider(session), self.driver.token, proof)
 
     def prove(self, number, name=NAME, visit=None):
         return prove_by_authority(self.driver.as_call(self.clerk), number, name, visit or self.visit)
@@ -40,7 +40,7 @@ class Counter:
         """Return the visit of the absent applicant, and the claims of its token."""
         visit = self.open(self.prove(number)["presence_token"])
         with self.driver.database.transaction() as session:
-            shown = visits.get_visit(self.driver.provider(session), visit)
+            shown = counter_visits.get_visit(self.driver.provider(session), visit)
         return visit, claims_of(shown["access_token"])
 
 
@@ -76,11 +76,11 @@ def test_who_comes_later_gets_the_same_account_and_is_seen_then(driver, counter)
     number = new_id_number()
     _, claims = counter.act_for(number)
     assert counter.act_for(number)[1]["sub"] == claims["sub"]
-    proof = at_counter.register_at_counter(driver.as_call(counter.clerk), None, number, NAME)
+    proof = counter_registration.register_at_counter(driver.as_call(counter.clerk), None, number, NAME)
     with driver.database.transaction() as session:
         provider = driver.provider(session)
-        visit = visits.open_visit(provider, driver.token, proof["presence_token"])
-        seen = claims_of(visits.get_visit(provider, visit)["access_token"])
+        visit = counter_visits.open_visit(provider, driver.token, proof["presence_token"])
+        seen = claims_of(counter_visits.get_visit(provider, visit)["access_token"])
     assert (seen["sub"], seen["acr"], seen["checks"]) == (claims["sub"], "3", ["id-number", "counter"])
 
 
@@ -91,7 +91,7 @@ def test_an_authority_needs_somebody_who_came_and_the_right_name(driver, counter
         with pytest.raises(SessionEnded):
             counter.prove(new_id_number(), visit=visit)
     other = driver.register()
-    at_counter.register_at_counter(driver.as_call(counter.clerk), None, known := new_id_number(), "李四光")
+    counter_registration.register_at_counter(driver.as_call(counter.clerk), None, known := new_id_number(), "李四光")
     for wrong, name in ((known, NAME), (driver.id_number, citizen.name)):
         with pytest.raises(InvalidInput):
             counter.prove(wrong, name)

@@ -12,7 +12,7 @@ import pytest
 from joserfc.jwk import ECKey
 
 from services.identity import commands
-from services.identity.oauth.client_assertion import MAX_LIFETIME, SKEW, TYPE
+from services.identity.oauth.clients.client_assertion import MAX_LIFETIME, SKEW, TYPE
 from tests.integration import identity_driver
 from tests.integration.identity_driver import BASE, CLIENT_KEY, RSA_KEY, VERIFIER, Driver, basic, race
 

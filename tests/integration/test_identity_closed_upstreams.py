@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput, NotFound, SessionEnded
-from services.identity.factors import store as factors
-from services.identity.factors import ways_in
-from services.identity.upstreams import buttons, commands, store
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.auth_factors import sign_in_methods
+from services.identity.auth_factors import store as factors
+from services.identity.upstreams import commands, login_buttons, store
+from services.identity.upstreams.providers.registry import KINDS
 from tests.support.identity.account_takeover import give_mandate
 from tests.support.identity.external_login import LABEL, SETTINGS, remove, upstream
 
@@ -23,7 +23,7 @@ __all__ = ("upstream",)
 def set_open(d: Any, name: str, *, is_open: bool) -> None:
     with d.database.transaction() as session:
         commands.set_open(d.tx(session), name, is_open=is_open)
-        buttons.read(session)
+        login_buttons.read(session)
 
 
 @pytest.fixture
@@ -44,7 +44,7 @@ def link(d: Any, name: str) -> None:
 
 def count_locked_out(d: Any, name: str) -> int:
     with d.database.transaction() as session:
-        return ways_in.count_locked_out(d.tx(session), name)
+        return sign_in_methods.count_locked_out(d.tx(session), name)
 
 
 def test_a_closed_login_is_no_way_in(upstream, another):

@@ -10,17 +10,17 @@ import pytest
 from sqlalchemy import select, text
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity import passwords
-from services.identity.codes.tables import one_time_codes
-from services.identity.factors import enrolment, store
-from services.identity.factors.domain import STEP_ATTEMPTS
-from services.identity.limits.devices import KNOWN_DEVICES, remember
-from services.identity.limits.domain import KNOWLEDGE, SIGN_IN_CODE
-from services.identity.recovery import store as recovery_store
-from services.identity.recovery import waiting
-from services.identity.sealing import Seal
-from services.identity.signing_in import second_step
-from services.identity.signing_in.by_code import CODES_A_DAY
+from services.identity import password_hashing
+from services.identity.account_recovery import store as recovery_store
+from services.identity.account_recovery import waiting_period
+from services.identity.auth_factors import enrolment, store
+from services.identity.auth_factors.domain import STEP_ATTEMPTS
+from services.identity.encryption import Seal
+from services.identity.login import two_factor
+from services.identity.login.by_otp import CODES_A_DAY
+from services.identity.otp.tables import one_time_codes
+from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, remember
+from services.identity.rate_limits.domain import KNOWLEDGE, SIGN_IN_CODE
 from tests.integration.identity_driver import COOKIE_KEY, claims_of
 from tests.statements import counting
 from tests.support.identity.account_takeover import while_refused
@@ -105,10 +105,10 @@ def test_the_second_factor_is_asked_still_and_is_never_the_same_phone(phone):
     assert phone.kinds(pending) == ["mail"]
     driver = phone.driver
     with pytest.raises(InvalidInput), driver.database.transaction() as session:
-        second_step.send_code(driver.tx(session), pending, "sms")
+        two_factor.send_code(driver.tx(session), pending, "sms")
     with driver.database.transaction() as session:
-        second_step.send_code(driver.tx(session), pending, "mail")
-        challenge = store.get_code_challenge(session, second_step.hash_secret(pending))
+        two_factor.send_code(driver.tx(session), pending, "mail")
+        challenge = store.get_code_challenge(session, two_factor.hash_secret(pending))
     code = phone.read(challenge)["code"]
     with pytest.raises(SignInRefused):
         phone.answer(pending, "sms", code)
@@ -142,7 +142,7 @@ def test_staff_who_is_gone_and_who_said_it_was_not_them_get_no_code(phone, stand
     code = phone.read(challenge)["code"]
     with phone.driver.database.transaction() as session:
         changed = text(f"UPDATE accounts SET {standing} WHERE subject = :s")  # noqa: S608 (words of this test)
-        values = {"s": phone.citizen.account.subject, "nobody": passwords.NOBODY}
+        values = {"s": phone.citizen.account.subject, "nobody": password_hashing.NOBODY}
         session.execute(changed, {name: values[name] for name in changed.compile().params})
     with pytest.raises(SignInRefused):
         phone.prove(challenge, code)
@@ -187,8 +187,8 @@ def test_one_name_is_sent_so_many_codes_whether_it_is_anybodys(phone, is_somebod
 def test_it_changes_nothing_of_how_the_account_is_proved_and_stops_no_recovery(phone):
     driver, subject = phone.driver, phone.citizen.account.subject
     with driver.database.transaction() as session:
-        waiting.lock(session, subject)
-        waiting.begin(driver.tx(session), subject, "mail", loses_factors=False, wait=timedelta(hours=24))
+        waiting_period.lock(session, subject)
+        waiting_period.begin(driver.tx(session), subject, "mail", loses_factors=False, wait=timedelta(hours=24))
     phone.sign_in()
     with pytest.raises(SignInTooOld), driver.database.transaction() as session:
         enrolment.begin_totp(driver.tx(session), driver.session)

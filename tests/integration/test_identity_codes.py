@@ -14,11 +14,11 @@ from sqlalchemy import select
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
-from services.identity.codes import commands, domain, queries
-from services.identity.codes import store as code_store
-from services.identity.codes.domain import Proved, Recipient
-from services.identity.codes.tables import one_time_codes
 from services.identity.keys import Keys
+from services.identity.otp import commands, domain, queries
+from services.identity.otp import store as code_store
+from services.identity.otp.domain import Proved, Recipient
+from services.identity.otp.tables import one_time_codes
 from tests.integration.identity_driver import COOKIE_KEY, race
 
 NOTIFY = Actor("notify", "notify", scopes=("codes",))

@@ -15,13 +15,13 @@ from sqlalchemy import text
 
 from cli.demo import production_guard
 from services.identity import store
-from services.identity.access_log.commands import note_act
-from services.identity.access_log.domain import Look
-from services.identity.access_log.sealing import PURPOSE, seal_new_entries
-from services.identity.recovery import finishing
-from services.identity.sealing import Seal, is_secret
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
+from services.identity.account_recovery import password_reset
+from services.identity.audit_log.commands import note_act
+from services.identity.audit_log.domain import Look
+from services.identity.audit_log.hash_chain import PURPOSE, seal_new_entries
+from services.identity.encryption import Seal, is_secret
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
 from tests.command_line import open_pipe, standard_input
 from tests.integration.identity_driver import BASE, CLIENT_KEY, COOKIE_KEY, Driver
 from tests.support.identity.commands import run
@@ -357,7 +357,7 @@ def test_an_operator_lets_somebody_in_again_by_a_link(run, identity_database, dr
     code, out, _ = run("user", "recover", clerk.username, "--lost-factors")
     assert code == 0
     link = out.strip().removeprefix(f"{BASE}/recover/link/")
-    finishing.open_link(driver.as_call(now=datetime.now(UTC)), link)
+    password_reset.open_link(driver.as_call(now=datetime.now(UTC)), link)
     assert run("user", "recover", "nobody-at-all")[0] == 2
 
 

@@ -11,10 +11,10 @@ from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import PHONE, Particulars
 from services.identity.notices import store as notices
 from services.identity.persons.contacts import get_contacts
-from services.identity.persons.known_facts import get_known_facts, list_known_facts
-from services.identity.postal import commands as postal
+from services.identity.persons.prefill_facts import get_known_facts, list_known_facts
+from services.identity.postal_addresses import commands as postal
 from services.identity.sessions.queries import get_session
-from services.identity.upstreams import buttons
+from services.identity.upstreams import login_buttons
 from services.identity.web_sessions.commands import save_web_session, use_web_session
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import mail_of, returned
@@ -101,7 +101,7 @@ def test_upstreams_cost_no_statement(driver):
     """A timer counts the logout notices that wait. The same statement reads the upstreams, and the sign-in page knows
     them from then on."""
     with counting(driver.database) as statements, driver.database.transaction() as session:
-        buttons.know(notices.look(session).upstreams)
+        login_buttons.know(notices.look(session).upstreams)
     assert len(statements) == 1
     with counting(driver.database) as statements:
         assert driver.authorize("web")["page"] == "login"

@@ -7,8 +7,8 @@ from sqlalchemy import select, text
 
 from services.identity import commands
 from services.identity.clients.domain import DEVICE_CODE
-from services.identity.device import domain, tables
-from services.identity.device.domain import MOST_WAITING, MOST_WRONG, MOST_WRONG_OF_ALL
+from services.identity.device_flow import domain, tables
+from services.identity.device_flow.domain import MOST_WAITING, MOST_WRONG, MOST_WRONG_OF_ALL
 from tests.integration.identity_driver import BASE, claims_of, race
 
 WRONG = "BBBB-BBBB"

@@ -12,7 +12,7 @@ from contracts.errors import InvalidInput
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth import oauth_endpoints
 from services.identity.clients.domain import AUTH_METHODS, GRANTS, PROGRAM_SCOPES, SCOPES
-from services.identity.oauth.protocol import ENDPOINTS
+from services.identity.oauth.endpoints.router import ENDPOINTS
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.tables import logout_notices
 from tests.integration import identity_driver

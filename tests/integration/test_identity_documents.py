@@ -11,14 +11,14 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound
+from services.identity.account_recovery.store import find_person
+from services.identity.counter_presence.commands import prove_by_id_number
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import Particulars
 from services.identity.mandates import commands as mandates
 from services.identity.person_search.commands import find_applicant
-from services.identity.persons import assurance_levels, own_data
-from services.identity.persons.registry import Outcome
-from services.identity.presence.commands import prove_by_id_number
-from services.identity.recovery.store import find_person
+from services.identity.persons import assurance_levels, personal_data_export
+from services.identity.persons.registry_client import Outcome
 from tests.id_numbers import new_id_number
 
 CLERK = Actor("carla", "hall", "hall", roles=("clerk",))
@@ -59,7 +59,7 @@ def test_whoever_has_it_confirmed_is_found_by_it_everywhere(driver, kind):
             "the account can be recovered with this number"
         )
         shown = assurance_levels.get_assurance(driver.tx(session, person(account)))
-        data = own_data.get_personal_data(driver.tx(session, person(account)))
+        data = personal_data_export.get_personal_data(driver.tx(session, person(account)))
     assert (shown["level"], shown["id_number"]) == (3, None)
     assert [each["kind"] for each in shown["documents"]] == [kind]
     assert number not in str(shown)

@@ -11,8 +11,8 @@ from joserfc import jwt
 from joserfc.jwk import RSAKey
 
 from services.identity import commands
-from services.identity.oauth import keys
-from services.identity.oauth.end_session import PARAMETERS, SIGN_OUT, STAY, answer_end_session
+from services.identity.oauth import signing_keys
+from services.identity.oauth.endpoints.end_session import PARAMETERS, SIGN_OUT, STAY, answer_end_session
 from tests.integration.identity_driver import BASE, claims_of, header_of
 
 BACK = "https://rp.example/signed-out"
@@ -159,11 +159,11 @@ def test_a_token_of_a_key_that_is_no_longer_published_still_names_the_client(dri
     hint = hint_of(driver, client)
     seal = driver.keys.seal("signing-keys")
     with driver.database.transaction() as session:
-        keys.rotate(session, seal, driver.now)
-        keys.remove_retired(session, driver.now + timedelta(days=days))
+        signing_keys.rotate(session, seal, driver.now)
+        signing_keys.remove_retired(session, driver.now + timedelta(days=days))
         if days > 400:
-            keys.remove_retired(session, driver.now + timedelta(days=2 * days))
-        keys.load_keys(session, seal, driver.now + timedelta(days=days))
+            signing_keys.remove_retired(session, driver.now + timedelta(days=2 * days))
+        signing_keys.load_keys(session, seal, driver.now + timedelta(days=days))
     driver.session = None
     driver.sign_in(driver.account)
     page = driver.end_session(SIGN_OUT, id_token_hint=hint, post_logout_redirect_uri=BACK)
@@ -173,10 +173,10 @@ def test_a_token_of_a_key_that_is_no_longer_published_still_names_the_client(dri
 def test_a_revoked_key_names_nobody_even_if_it_was_no_longer_published(driver, client):
     hint = hint_of(driver, client)
     with driver.database.transaction() as session:
-        keys.rotate(session, driver.keys.seal("signing-keys"), driver.now)
-        keys.remove_retired(session, driver.now + timedelta(days=2))
-        assert keys.revoke(session, header_of(hint)["kid"])
-        assert not keys.revoke(session, header_of(hint)["kid"])
+        signing_keys.rotate(session, driver.keys.seal("signing-keys"), driver.now)
+        signing_keys.remove_retired(session, driver.now + timedelta(days=2))
+        assert signing_keys.revoke(session, header_of(hint)["kid"])
+        assert not signing_keys.revoke(session, header_of(hint)["kid"])
     page = driver.end_session(SIGN_OUT, id_token_hint=hint, post_logout_redirect_uri=BACK)
     assert (page["page"], page["location"]) == ("signed-out", None)
 

@@ -11,11 +11,11 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, SessionEnded
-from services.identity.endpoints import commands
-from services.identity.endpoints.domain import MOST
-from services.identity.persons import closing, contacts
+from services.identity.persons import account_closure, contacts
+from services.identity.push_endpoints import commands
+from services.identity.push_endpoints.domain import MOST
 from services.identity.sessions import commands as sessions
-from services.identity.sessions import endpoints as session_endpoints
+from services.identity.sessions import push_subscriptions as session_endpoints
 from services.identity.sessions.domain import SESSION_ABSOLUTE, Reason
 from tests.integration.identity_driver import PASSWORD
 from tests.processes import wait_until
@@ -200,7 +200,7 @@ def test_many_browsers_do_not_push_a_chat_out_and_the_person_unlinks_it(driver):
 def test_it_ends_with_the_account(driver):
     add(driver)
     link_chat(driver)
-    closing.close_account(driver.as_call(), PASSWORD)
+    account_closure.close_account(driver.as_call(), PASSWORD)
     assert do(driver, commands.list_endpoints) == []
 
 

@@ -13,15 +13,15 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttemp
 from contracts.id_numbers import with_check_digit
 from services.identity import commands
 from services.identity.clients.domain import TOKEN_EXCHANGE
-from services.identity.codes.queries import get_codes
+from services.identity.counter_presence import commands as presence_commands
+from services.identity.counter_presence import tables
+from services.identity.counter_presence.domain import MOST_UNKNOWN, mask_name
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.oauth import store as oauth_store
-from services.identity.oauth.exchange import ACCESS_TOKEN
+from services.identity.oauth.delegation import ACCESS_TOKEN
 from services.identity.oauth.tokens import family_of
-from services.identity.presence import commands as presence_commands
-from services.identity.presence import tables
-from services.identity.presence.domain import MOST_UNKNOWN, mask_name
+from services.identity.otp.queries import get_codes
 from tests.integration.identity_driver import claims_of, race
 from tests.support.identity.token_exchange import citizen, clerk, presence
 

@@ -7,9 +7,9 @@ import json
 
 import pytest
 
+from services.identity.encryption import hash_secret
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import Particulars
-from services.identity.sealing import hash_secret
 from tests.integration.identity_driver import SECRETS, basic, claims_of, login_page, mail_of, returned
 
 # Parameters

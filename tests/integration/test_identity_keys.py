@@ -17,9 +17,9 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.db.key_rotation import reseal
 from services.identity.clients.domain import Client
-from services.identity.oauth import keys
-from services.identity.sealed_columns import SEALED_COLUMNS
-from services.identity.sealing import Seal, SealedOtherwise
+from services.identity.encrypted_columns import SEALED_COLUMNS
+from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.oauth import signing_keys
 from services.identity.sessions.domain import SESSION_ABSOLUTE
 from tests.command_line import call_command
 from tests.former_databases import new_database
@@ -61,7 +61,7 @@ def driver(identity_database):
 
 def rotate(driver, **how):
     with driver.database.transaction() as transaction:
-        keys.rotate(transaction, seal(driver), driver.now, **how)
+        signing_keys.rotate(transaction, seal(driver), driver.now, **how)
 
 
 def seal(driver, other=None):
@@ -94,11 +94,11 @@ def test_the_next_key_is_published_before_it_signs_and_the_old_one_stays(driver)
     rotate(driver)
     new, was = kids(driver)
     assert was == old
-    driver.after(seconds=keys.PUBLISHED_BEFORE.total_seconds() - 1)
+    driver.after(seconds=signing_keys.PUBLISHED_BEFORE.total_seconds() - 1)
     assert header_of(sign(driver))["kid"] == old
     driver.after(seconds=1)
     assert header_of(sign(driver))["kid"] == new
-    driver.after(seconds=keys.KEPT_AFTER.total_seconds() - 1)
+    driver.after(seconds=signing_keys.KEPT_AFTER.total_seconds() - 1)
     assert kids(driver) == [new, old]
     driver.after(seconds=1)
     assert kids(driver) == [new]
@@ -124,10 +124,10 @@ def test_keys_rotate_by_age(driver):
 def test_what_is_over_is_removed(driver):
     [old] = kids(driver)
     rotate(driver)
-    driver.after(seconds=(keys.PUBLISHED_BEFORE + keys.KEPT_AFTER).total_seconds())
+    driver.after(seconds=(signing_keys.PUBLISHED_BEFORE + signing_keys.KEPT_AFTER).total_seconds())
     with driver.database.transaction() as transaction:
-        keys.remove_retired(transaction, driver.now)
-        assert old not in [key.kid for key in keys.list_keys(transaction)]
+        signing_keys.remove_retired(transaction, driver.now)
+        assert old not in [key.kid for key in signing_keys.list_keys(transaction)]
 
 
 @pytest.mark.slow
@@ -175,7 +175,7 @@ def test_a_rotation_under_load_refuses_no_token(driver):
         for _ in range(2):
             rotate(driver)
             for _ in range(4):
-                driver.after(seconds=keys.PUBLISHED_BEFORE.total_seconds() / 3)
+                driver.after(seconds=signing_keys.PUBLISHED_BEFORE.total_seconds() / 3)
                 seen = len(done)
                 wait_until("they go on", lambda seen=seen: len(done) > seen + 6 or failures)
     finally:
@@ -264,7 +264,7 @@ def test_the_command_line_forgets_a_key_that_leaked(driver, run):
 def test_no_key_has_a_name_that_the_command_line_takes_for_an_option(driver, monkeypatch):
     some = {key.thumbprint()[0] == "-": key for key in (ECKey.generate_key("P-256") for _ in range(3_000))}
     made = iter([some[True], some[False]])
-    monkeypatch.setattr(keys.ECKey, "generate_key", lambda curve: next(made))
+    monkeypatch.setattr(signing_keys.ECKey, "generate_key", lambda curve: next(made))
     driver.tokens("app")
     assert some[False].thumbprint() in kids(driver)
     assert next(made, None) is None

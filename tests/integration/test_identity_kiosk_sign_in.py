@@ -15,9 +15,9 @@ from chassis.db.rate_limits import Rule
 from chassis.util import request_context
 from contracts import security
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
-from services.identity.limits.domain import KNOWLEDGE, KNOWLEDGE_ADDRESS, KNOWLEDGE_OF_ALL
+from services.identity.login import at_kiosk
+from services.identity.rate_limits.domain import KNOWLEDGE, KNOWLEDGE_ADDRESS, KNOWLEDGE_OF_ALL
 from services.identity.sessions.domain import KIOSK_IDLE
-from services.identity.signing_in import at_kiosk
 from services.identity.web_sessions.commands import use_web_session
 from tests.integration.identity_driver import claims_of
 from tests.statements import counting

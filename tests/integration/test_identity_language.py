@@ -10,11 +10,11 @@ import pytest
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from services.identity import store
+from services.identity.account_recovery import password_reset
+from services.identity.login import two_factor
 from services.identity.persons.language import choose_language
-from services.identity.recovery import finishing
 from services.identity.security_notices.commands import note_change
 from services.identity.security_notices.queries import get_security_notices
-from services.identity.signing_in import second_step
 from tests.support.identity.citizens import Citizen
 from tests.support.identity.otp import NOTIFY, Phone
 from tests.support.identity.password_reset import NEW, Owner
@@ -58,8 +58,8 @@ def test_a_code_of_the_second_step_comes_in_the_language_of_its_page(driver):
     pending = phone.proved()
     phone.answer(pending, "known", phone.number[-6:])
     with driver.database.transaction() as session:
-        second_step.send_code(driver.tx(session), pending, "mail", "zh-Hant")
-        challenge = second_step.store.get_code_challenge(session, second_step.hash_secret(pending))
+        two_factor.send_code(driver.tx(session), pending, "mail", "zh-Hant")
+        challenge = two_factor.store.get_code_challenge(session, two_factor.hash_secret(pending))
     assert phone.read(challenge)["locale"] == "zh-Hant"
 
 
@@ -73,6 +73,6 @@ def test_a_recovery_speaks_the_language_in_which_it_was_begun(driver):
     assert told["recovery-begun"]["locale"] == "zh-Hans", (
         "the owner is told in their own language, whoever began the recovery"
     )
-    finishing.finish_link(driver.as_call(), told["recovery-link"]["code"], NEW, None)
+    password_reset.finish_link(driver.as_call(), told["recovery-link"]["code"], NEW, None)
     assert language_of(driver, owner.subject) == "en"
     assert [each["language"] for each in owner.told()][-2:] == ["-", "en"], "from now on, news comes in it, too"

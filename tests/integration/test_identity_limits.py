@@ -15,14 +15,18 @@ from chassis.db.rate_limits import subscriber
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import SignInRefused, TooManyAttempts
-from services.identity import demo, passwords
-from services.identity.codes import commands as codes
-from services.identity.codes.domain import Recipient
-from services.identity.codes.queries import get_codes
+from services.identity import demo, password_hashing
+from services.identity.encryption import Seal
 from services.identity.keys import LimitKeys
-from services.identity.limits import store
-from services.identity.limits.devices import KNOWN_DEVICES, find_device, remember
-from services.identity.limits.domain import (
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.login.rate_limits import limit_sign_in
+from services.identity.otp import commands as codes
+from services.identity.otp.domain import Recipient
+from services.identity.otp.queries import get_codes
+from services.identity.rate_limits import store
+from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, find_device, remember
+from services.identity.rate_limits.domain import (
     CLIENT,
     CODES_ADDRESS,
     PROTOCOL_ADDRESS,
@@ -31,10 +35,6 @@ from services.identity.limits.domain import (
     SIGN_IN_DEVICE,
     Rule,
 )
-from services.identity.sealing import Seal
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
-from services.identity.signing_in.tries import limit_sign_in
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD, basic, race
 
 THREE = Rule("sign-in-account", 3, timedelta(minutes=1))
@@ -271,7 +271,7 @@ def test_a_stranger_cannot_tell_a_closed_account_from_a_wrong_password(door, nam
         door.sign_in(username, PASSWORD if guessed == "the right password" else "wrong")
     assert closed.value.args == before.value.args
     # the number of hashes decides how long an answer takes
-    assert door.tx == tx == [passwords.is_password]
+    assert door.tx == tx == [password_hashing.is_password]
 
 
 @pytest.mark.attack("passwords of many accounts are guessed from one address")

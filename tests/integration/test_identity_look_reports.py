@@ -16,17 +16,17 @@ from contracts.errors import (
     ServiceUnavailable,
     TooManyAttempts,
 )
-from services.identity.access_log import checks, retention, sealing, store
-from services.identity.access_log import queries as log_queries
-from services.identity.access_log.domain import Entry, Look, administration_look
-from services.identity.limits.domain import LOOK_REPORT
-from services.identity.look_reports import commands, queries
-from services.identity.look_reports.domain import MOST_REASON
-from services.identity.persons import closing
-from services.identity.sealing import Seal
+from services.identity.access_disputes import commands, queries
+from services.identity.access_disputes.domain import MOST_REASON
+from services.identity.audit_log import hash_chain, integrity_check, retention, store
+from services.identity.audit_log import queries as log_queries
+from services.identity.audit_log.domain import Entry, Look, administration_look
+from services.identity.encryption import Seal
+from services.identity.persons import account_closure
+from services.identity.rate_limits.domain import LOOK_REPORT
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD
 
-LOG_SEAL = Seal(COOKIE_KEY, sealing.PURPOSE)
+LOG_SEAL = Seal(COOKIE_KEY, hash_chain.PURPOSE)
 WITHIN = timedelta(days=15)
 REASON = "I know nobody at this department. 张三 would not have asked."
 ANSWER = "It was a clerk who read another number aloud; the look was of nobody else's doing."
@@ -195,7 +195,7 @@ def test_a_report_that_nobody_answers_is_late(driver, citizen, entry):
 
 def test_a_report_goes_with_its_entry(driver, citizen, entry):
     report(driver, citizen, entry)
-    sealing.seal_new_entries(driver.database, LOG_SEAL)
+    hash_chain.seal_new_entries(driver.database, LOG_SEAL)
     retention.prune(driver.database, LOG_SEAL, 3, driver.now.replace(year=driver.now.year + 5, day=1))
     with driver.database.transaction() as session:
         found = text("SELECT count(*) FROM look_reports WHERE entry = :e")
@@ -220,14 +220,14 @@ def test_an_auditor_sees_who_changed_whom(driver):
 
 
 def test_the_chain_is_walked_once_a_day_and_auditors_read_how_it_was_found(driver, entry):
-    sealing.seal_new_entries(driver.database, LOG_SEAL)
+    hash_chain.seal_new_entries(driver.database, LOG_SEAL)
     driver.after(days=2)
-    found = checks.check_daily(driver.database, LOG_SEAL, driver.now)
+    found = integrity_check.check_daily(driver.database, LOG_SEAL, driver.now)
     assert found is not None
     assert found.fault is None
-    assert checks.check_daily(driver.database, LOG_SEAL, driver.now) is None
+    assert integrity_check.check_daily(driver.database, LOG_SEAL, driver.now) is None
     with driver.database.transaction() as session:
-        chain = checks.get_chain(session, LOG_SEAL)
+        chain = integrity_check.get_chain(session, LOG_SEAL)
     assert (chain["fault"], chain["end"]) == (None, str(found.end))
     assert (chain["checked"]["position"], chain["checked"]["fault"]) == (found.end.position, None)
 
@@ -235,12 +235,14 @@ def test_the_chain_is_walked_once_a_day_and_auditors_read_how_it_was_found(drive
 def test_a_walk_that_did_not_come_to_its_end_is_begun_again_within_the_hour(driver, entry, monkeypatch):
     driver.after(days=5)
     with monkeypatch.context() as patch:
-        patch.setattr(checks, "verify", _away)
+        patch.setattr(integrity_check, "verify", _away)
         with pytest.raises(ServiceUnavailable):
-            checks.check_daily(driver.database, LOG_SEAL, driver.now)
-    assert checks.check_daily(driver.database, LOG_SEAL, driver.now) is None, "another process may be checking the log"
+            integrity_check.check_daily(driver.database, LOG_SEAL, driver.now)
+    assert integrity_check.check_daily(driver.database, LOG_SEAL, driver.now) is None, (
+        "another process may be checking the log"
+    )
     driver.after(hours=1)
-    assert checks.check_daily(driver.database, LOG_SEAL, driver.now) is not None
+    assert integrity_check.check_daily(driver.database, LOG_SEAL, driver.now) is not None
 
 
 def _away(*_):
@@ -252,6 +254,6 @@ def test_what_was_reported_is_among_ones_own_data_and_goes_with_the_account(driv
     with driver.database.transaction() as session:
         [mine] = queries.list_own(driver.tx(session), citizen.subject)
     assert (mine["entry"], mine["reason"], mine["answer"]) == (entry, REASON, None)
-    closing.close_account(driver.as_call(citizen, offload=lambda call, *given: call(*given)), PASSWORD)
+    account_closure.close_account(driver.as_call(citizen, offload=lambda call, *given: call(*given)), PASSWORD)
     with driver.database.transaction() as session:
         assert queries.list_own(driver.tx(session), citizen.subject) == []

@@ -11,9 +11,6 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
-from services.identity.codes import commands as codes
-from services.identity.codes import queries as unsent
-from services.identity.codes.domain import SMS, Recipient
 from services.identity.commands import remove_expired
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
@@ -23,6 +20,9 @@ from services.identity.mandate_requests.store import list_first
 from services.identity.mandates import commands as mandates
 from services.identity.mandates import queries as own_mandates
 from services.identity.mandates.domain import TOKEN_TYPE
+from services.identity.otp import commands as codes
+from services.identity.otp import queries as unsent
+from services.identity.otp.domain import SMS, Recipient
 from services.identity.persons.commands import reseal
 from tests.integration.identity_driver import COOKIE_KEY, claims_of
 from tests.statements import counting

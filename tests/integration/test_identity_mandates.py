@@ -9,15 +9,15 @@ from sqlalchemy import text
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, SignInRefused
-from services.identity.access_log import store as access_log
+from services.identity.audit_log import store as access_log
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.mandates import commands, domain, queries
 from services.identity.mandates.commands import Guardianship
 from services.identity.mandates.domain import TOKEN_TYPE
 from services.identity.persons import contacts
-from services.identity.web_sessions.acting import act_for
 from services.identity.web_sessions.commands import save_web_session
+from services.identity.web_sessions.delegation import act_for
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import claims_of
 

@@ -9,16 +9,16 @@ import pytest
 from sqlalchemy import text
 
 from contracts.errors import InvalidInput, NotFound, SignInRefused
-from services.identity import registering
+from services.identity import account_creation
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.keys import LimitKeys
-from services.identity.limits.domain import SIGN_IN_ACCOUNT
-from services.identity.limits.store import spent
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
-from services.identity.signing_in.tries import limit_sign_in
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.login.rate_limits import limit_sign_in
+from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT
+from services.identity.rate_limits.store import spent
 from services.identity.staff import queries
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD
@@ -45,7 +45,7 @@ def is_let(driver: Any, said: str, password: str = PASSWORD, device: str | None 
 def add_with_user_name(driver: Any, username: str, password: str) -> str:
     """Add an account with a user name that is refused today. Return its subject."""
     fields = Account("", f"old-{secrets.token_hex(6)}", "Old Name")
-    made = registering.register_account(driver.as_call(), fields, Particulars(), password)
+    made = account_creation.register_account(driver.as_call(), fields, Particulars(), password)
     with driver.database.transaction() as session:
         renamed = text("UPDATE accounts SET username = :name WHERE subject = :subject")
         session.execute(renamed, {"name": username, "subject": made.subject})
@@ -121,14 +121,14 @@ def test_who_is_called_by_anothers_number_keeps_nobody_out_and_is_not_kept_out(d
 def test_nobody_is_called_by_a_number_or_an_address_any_more(driver, name):
     account = Account("", name, "Somebody")
     with pytest.raises(InvalidInput) as refused:
-        registering.register_account(driver.as_call(), account, Particulars(phone=new_phone()), PASSWORD)
+        account_creation.register_account(driver.as_call(), account, Particulars(phone=new_phone()), PASSWORD)
     assert refused.value.faults == [{"pointer": "/username", "rule": "not", "value": "address"}]
 
 
 def test_ones_own_address_may_be_ones_user_name(driver):
     address = f"Han.{secrets.token_hex(5)}@example.org"
     account, own = Account("", address, "Han Meimei"), Particulars(email=address)
-    registering.register_account(driver.as_call(), account, own, PASSWORD)
+    account_creation.register_account(driver.as_call(), account, own, PASSWORD)
     assert is_let(driver, address)
 
 

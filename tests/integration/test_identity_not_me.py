@@ -15,14 +15,14 @@ from sqlalchemy import text
 
 from contracts.errors import SessionEnded, SignInRefused
 from services.identity import store as identity_store
-from services.identity.factors import enrolment, passkeys
-from services.identity.oauth import authorization, device_approval
-from services.identity.persons import address_change, closing
-from services.identity.recovery import refusing
+from services.identity.account_recovery import dispute_change
+from services.identity.auth_factors import enrolment, passkeys
+from services.identity.login import two_factor
+from services.identity.login.browser_session import Browser
+from services.identity.oauth.endpoints import authorization, device_approval
+from services.identity.persons import account_closure, contact_change
 from services.identity.security_notices.commands import note_change
-from services.identity.sessions import endpoints
-from services.identity.signing_in import second_step
-from services.identity.signing_in.browser import Browser
+from services.identity.sessions import push_subscriptions
 from tests.authenticators import Authenticator
 from tests.integration.identity_driver import PASSWORD, Driver
 from tests.processes import SLOW, wait_until
@@ -51,7 +51,7 @@ def refuse_during(d: Driver, act: Act) -> None:
     with ThreadPoolExecutor(1) as pool:
         with d.database.transaction() as session:
             act(session)
-            answering = pool.submit(within, d, refusing.refuse_own, d.session, notice)
+            answering = pool.submit(within, d, dispute_change.refuse_own, d.session, notice)
             wait_until("it waits", lambda: session.execute(WAITS_FOR_ME).scalar_one())
         answering.result(SLOW)
 
@@ -82,7 +82,7 @@ def allow_device(d: Driver) -> Act:
 
 def add_chat(d: Driver) -> Act:
     chat = {"endpoint": f"o6_{secrets.token_hex(12)}x"}
-    return lambda session: endpoints.add_endpoint(d.tx(session), d.session or "", "wechat", chat, None)
+    return lambda session: push_subscriptions.add_endpoint(d.tx(session), d.session or "", "wechat", chat, None)
 
 
 IN_TRANSACTION = (add_app, give_mandate, allow_client, allow_device, add_chat)
@@ -115,7 +115,7 @@ def test_who_has_typed_the_password_a_moment_before_adds_no_second_factor(driver
 
     def sign_in(session: Any) -> None:
         subject = driver.account.subject
-        begun = second_step.begin(driver.tx(session, environment="production"), subject, Browser("web"))
+        begun = two_factor.begin(driver.tx(session, environment="production"), subject, Browser("web"))
         assert begun["must_enrol"]
         assert identity_store.has_password_hash(session, subject, identity_store.get_hash(session, subject) or "")
 
@@ -141,9 +141,9 @@ def add_passkey(d: Driver) -> Callable[[], object]:
 
 
 def change_phone(d: Driver) -> Callable[[], object]:
-    challenge = within(d, address_change.begin, d.session, "phone", new_phone())
+    challenge = within(d, contact_change.begin, d.session, "phone", new_phone())
     code = sent_code(d)
-    return lambda: address_change.finish(d.as_call(), d.session or "", challenge, code)
+    return lambda: contact_change.finish(d.as_call(), d.session or "", challenge, code)
 
 
 @pytest.mark.parametrize("prepare", [add_mail_codes, add_passkey, change_phone])
@@ -156,6 +156,6 @@ def test_nothing_that_was_begun_before_is_finished_after_the_answer(signed_in, p
 
 def test_nobody_closes_the_account_after_the_answer(signed_in):
     with pytest.raises(SignInRefused):
-        while_refused(signed_in, lambda: closing.close_account(signed_in.as_call(), PASSWORD))
+        while_refused(signed_in, lambda: account_closure.close_account(signed_in.as_call(), PASSWORD))
     with signed_in.database.transaction() as session:
         assert identity_store.get_account(session, signed_in.account.subject) is not None

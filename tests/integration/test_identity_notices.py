@@ -17,7 +17,7 @@ from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
 from services.identity import commands
 from services.identity.notices.commands import MOST_EACH, TAKEN_FOR
-from services.identity.notices.sending import NoticeSender
+from services.identity.notices.logout_sender import NoticeSender
 from services.identity.oauth.logout_token import EVENT
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.tables import logout_notices

@@ -13,9 +13,9 @@ from contracts.actors import SYSTEM, Actor
 from onehall.local.fakes.external_logins import Answered
 from onehall.local.fakes.wecom import Colleague
 from services.identity.accounts.roles import Post
-from services.identity.persons.closing import close_account
+from services.identity.persons.account_closure import close_account
 from services.identity.staff import commands as staff
-from services.identity.staff.office_rules import read_rules
+from services.identity.staff.role_mapping_rules import read_rules
 from services.identity.upstreams import store
 from services.identity.upstreams.base import Person
 from tests.integration.identity_driver import PASSWORD

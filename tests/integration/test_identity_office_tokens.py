@@ -11,11 +11,11 @@ from sqlalchemy import select, text
 from cli.doctor import external_logins
 from contracts.actors import SYSTEM
 from services.identity.accounts.roles import Post
-from services.identity.notices import office_tokens
+from services.identity.notices import staff_token_check
 from services.identity.staff import commands as staff
-from services.identity.staff import offices
+from services.identity.staff import role_sync
 from services.identity.staff import store as staff_store
-from services.identity.staff.office_rules import Rules
+from services.identity.staff.role_mapping_rules import Rules
 from services.identity.staff.tables import office_posts
 from tests.integration.openid_office import OpenIdOffice, Staffer, command, provider
 from tests.support.identity.offices import OFFICER
@@ -93,11 +93,11 @@ def test_one_person_never_stops_the_others(provider, findings, error, roles, fou
 
 
 def test_a_change_that_fails_does_not_stop_the_others(provider, monkeypatch):
-    people, change = [provider.employ(), provider.employ()], offices.change
+    people, change = [provider.employ(), provider.employ()], role_sync.change
     for person in people:
         provider.claims[person.their_id]["groups"] = []
     outcomes = iter((lambda *_, **__: 1 / 0, change))
-    monkeypatch.setattr(offices, "change", lambda *given, **more: next(outcomes)(*given, **more))
+    monkeypatch.setattr(role_sync, "change", lambda *given, **more: next(outcomes)(*given, **more))
     assert provider.read() == "failed"
     assert {provider.post(person.account) for person in people} == {OFFICER, Post()}
 
@@ -121,8 +121,8 @@ def test_an_outage_pauses_nothing_and_loses_no_token(provider, findings):
 
 
 def test_a_provider_that_is_down_is_not_asked_about_everybody(provider, monkeypatch):
-    monkeypatch.setattr(office_tokens, "AT_ONCE", 1)
-    monkeypatch.setattr(office_tokens, "DOWN_AFTER", 2)
+    monkeypatch.setattr(staff_token_check, "AT_ONCE", 1)
+    monkeypatch.setattr(staff_token_check, "DOWN_AFTER", 2)
     provider.errors = {provider.employ().their_id: (503, {}) for _ in range(3)}
     assert (provider.read(), len(provider.refreshed)) == ("away", 2)
 

@@ -15,9 +15,9 @@ from contracts.actors import SYSTEM
 from onehall.local.fakes.external_logins import Answered
 from onehall.local.fakes.wecom import Colleague
 from services.identity.accounts.roles import Post
-from services.identity.notices import office_times
-from services.identity.signing_in import by_upstream
-from services.identity.signing_in.browser import Browser
+from services.identity.login import by_upstream
+from services.identity.login.browser_session import Browser
+from services.identity.notices import staff_sync_scheduler
 from services.identity.staff import commands as staff
 from services.identity.upstreams import store
 from services.identity.upstreams.base import Person
@@ -166,17 +166,17 @@ def test_a_new_file_is_shown_before_it_counts(office, identity_database_url, tmp
 def test_one_process_asks_at_a_time(office):
     def due(**later: float) -> list[str]:
         call = replace(office.calls(), now=office.driver.now + timedelta(**later))
-        return [each.upstream for each in office_times._take_due(call) if each.upstream == office.name]
+        return [each.upstream for each in staff_sync_scheduler._take_due(call) if each.upstream == office.name]
 
     assert (due(), due(minutes=3), due(minutes=5)) == ([office.name], [], [office.name])
 
 
 def test_without_an_office_nothing_is_asked(monkeypatch):
-    monkeypatch.setattr(office_times, "_LOOK_SECONDS", 0)
+    monkeypatch.setattr(staff_sync_scheduler, "_LOOK_SECONDS", 0)
     looks = iter((False, False, True))
 
     async def look() -> None:
-        await office_times.follow_offices(calls, lambda: next(looks))
+        await staff_sync_scheduler.follow_offices(calls, lambda: next(looks))
 
     def calls() -> Any:
         raise InterruptedError

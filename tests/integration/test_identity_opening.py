@@ -11,9 +11,9 @@ from contracts.actors import Actor
 from services.identity import store as identity_store
 from services.identity.assurance import PARTNER, TAKE_OVER
 from services.identity.identifiers import store
-from services.identity.persons import assurance_levels, at_counter, opening
-from services.identity.persons.cards import Card
-from services.identity.persons.registry import Outcome
+from services.identity.persons import account_provisioning, assurance_levels, counter_registration
+from services.identity.persons.id_documents import Card
+from services.identity.persons.registry_client import Outcome
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import race
 from tests.statements import counting
@@ -35,7 +35,7 @@ def card(number=None, name=NAME):
 
 def find_or_open(driver, *cards, method=PARTNER):
     with driver.database.transaction() as session:
-        return opening.find_or_open(driver.tx(session, BANK), cards, method)
+        return account_provisioning.find_or_open(driver.tx(session, BANK), cards, method)
 
 
 def register_online(driver, number, name=NAME):
@@ -121,7 +121,7 @@ def test_the_cases_follow_when_a_clerk_has_seen_the_person(driver, clerk):
     (opened,) = find_or_open(driver, card(number))
     account, _ = register_online(driver, number)
     call = driver.as_call(clerk)
-    at_counter.serve_card(call, number)
+    counter_registration.serve_card(call, number)
     assert is_joined_to(driver, opened.subject) is None, "nobody has said yet whose account this is"
     raised = assurance_levels.raise_at_counter(call, account.username, number)
     assert (raised["level"], raised["joined"]) == (3, True)
@@ -134,14 +134,14 @@ def test_a_late_case_follows_when_a_clerk_reads_the_card_again(driver, clerk):
     account, _ = register_online(driver, number)
     with driver.database.transaction() as session:
         store.raise_level(session, account.subject, 3, "counter", clerk.subject, driver.now)
-    at_counter.serve_card(driver.as_call(clerk), number)
+    counter_registration.serve_card(driver.as_call(clerk), number)
     assert is_joined_to(driver, opened.subject) == account.subject
 
 
 def test_a_clerk_gives_the_account_to_a_person_who_has_no_other(driver, clerk):
     number = new_id_number()
     (opened,) = find_or_open(driver, card(number))
-    proof = at_counter.register_at_counter(driver.as_call(clerk), None, number, NAME)
+    proof = counter_registration.register_at_counter(driver.as_call(clerk), None, number, NAME)
     assert proof["name"] == "陈*英"
     with driver.database.transaction() as session:
         assert store.find(session, driver.vault, "id_number", number) == opened.subject

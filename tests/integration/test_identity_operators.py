@@ -15,13 +15,13 @@ from contracts.errors import (
     TooManyAttempts,
     UsernameTaken,
 )
-from services.identity.factors.domain import FRESH
-from services.identity.limits.domain import STAFF_CHANGE
-from services.identity.recovery import finishing
-from services.identity.recovery.domain import STAFF_LINK_LIFETIME
+from services.identity.account_recovery import password_reset
+from services.identity.account_recovery.domain import STAFF_LINK_LIFETIME
+from services.identity.auth_factors.domain import FRESH
+from services.identity.rate_limits.domain import STAFF_CHANGE
 from services.identity.staff import commands as staff
-from services.identity.staff import opening
-from services.identity.staff.operators import require_fresh_operator, require_present_operator
+from services.identity.staff import onboarding
+from services.identity.staff.operator_auth import require_fresh_operator, require_present_operator
 
 CIVIL = "civil-affairs"
 
@@ -103,18 +103,18 @@ def said(username, **more):
 
 
 def open_account(driver, operator, username, **more):
-    new = opening.require_new_member(said(username, department=CIVIL) | more)
+    new = onboarding.require_new_member(said(username, department=CIVIL) | more)
     fresh(driver, operator)
-    return opening.open_account(driver.as_call(operator), new)
+    return onboarding.open_account(driver.as_call(operator), new)
 
 
 def test_somebody_new_sets_their_own_password_by_a_link_that_works_for_an_hour(driver, operator):
     username = f"new-{operator.subject[:8]}"
     code = open_account(driver, operator, username)
-    finishing.open_link(driver.as_call(), code)
+    password_reset.open_link(driver.as_call(), code)
     driver.now += STAFF_LINK_LIFETIME
     with pytest.raises(NotFound):
-        finishing.open_link(driver.as_call(), code)
+        password_reset.open_link(driver.as_call(), code)
     with driver.database.transaction() as session:
         row = session.execute(text("SELECT roles, department FROM accounts WHERE username = :u"), {"u": username}).one()
         told = text("SELECT detail, viewer FROM access_log JOIN accounts ON subject = account WHERE username = :u")

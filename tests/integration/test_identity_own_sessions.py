@@ -6,10 +6,10 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import NotPermitted, SessionEnded
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
 from services.identity.sessions import own_sessions
 from services.identity.sessions.domain import SESSION_IDLE
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
 from services.identity.web_sessions.commands import save_web_session, use_web_session
 from tests.integration.identity_driver import PASSWORD, Driver, claims_of
 

@@ -9,11 +9,11 @@ from sqlalchemy import text
 
 from contracts.actors import FILE_SCOPE, Actor
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
-from services.identity.access_log.queries import list_entries
-from services.identity.limits.domain import PARTNER_PERSON
+from services.identity.audit_log.queries import list_entries
 from services.identity.person_search.commands import find_applicants
-from services.identity.persons import at_counter
+from services.identity.persons import counter_registration
 from services.identity.persons.partners import get_applicant_match, identify_for_partner
+from services.identity.rate_limits.domain import PARTNER_PERSON
 from tests.id_numbers import new_id_number
 
 NAME = "陈秀英"
@@ -40,7 +40,7 @@ def looks_at(driver, subject):
 
 def test_the_answer_does_not_tell_whether_there_was_an_account(driver, bank, clerk):
     known, new = new_id_number(), new_id_number()
-    at_counter.register_at_counter(driver.as_call(clerk), None, known, NAME)
+    counter_registration.register_at_counter(driver.as_call(clerk), None, known, NAME)
     found = [identify_for_partner(driver.as_call(bank), number, NAME) for number in (known, new, new)]
     assert found[1] == found[2]
     for each, number in zip(found, (known, new, new), strict=True):
@@ -66,7 +66,7 @@ def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank,
     number, known, unknown = (new_id_number() for _ in range(3))
     call = driver.as_call(bank)
     subject = identify_for_partner(call, number, NAME)["subject"]
-    at_counter.register_at_counter(driver.as_call(clerk), None, known, NAME)
+    counter_registration.register_at_counter(driver.as_call(clerk), None, known, NAME)
     tries = ((number, NAME), (number, "陈秀兰"), (known, NAME), (unknown, NAME))
     assert [get_applicant_match(call, *each, subject) for each in tries] == [True, False, False, False]
     assert ("partner", "look-up", None) in looks_at(driver, subject)
@@ -78,7 +78,7 @@ def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank,
 @pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
 def test_a_wrong_name_is_refused_and_tries_are_limited(driver, bank, clerk):
     number = new_id_number()
-    at_counter.register_at_counter(driver.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(driver.as_call(clerk), None, number, NAME)
     call = driver.as_call(bank)
     subject = identify_for_partner(call, number, NAME)["subject"]
     for _ in range(PARTNER_PERSON.burst):

@@ -11,13 +11,13 @@ from sqlalchemy import text
 
 from chassis.util import request_context
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity.factors import enrolment, passkeys, store
-from services.identity.factors.domain import MAX_PASSKEYS
-from services.identity.limits.domain import PASSKEY_ADDRESS
-from services.identity.recovery import refusing
+from services.identity.account_recovery import dispute_change
+from services.identity.auth_factors import enrolment, passkeys, store
+from services.identity.auth_factors.domain import MAX_PASSKEYS
+from services.identity.login import by_passkey, required_two_factor
+from services.identity.login.browser_session import Browser
+from services.identity.rate_limits.domain import PASSKEY_ADDRESS
 from services.identity.security_notices.commands import note_change
-from services.identity.signing_in import by_passkey, required_factor
-from services.identity.signing_in.browser import Browser
 from tests.authenticators import IS_COPIED, MAY_BE_COPIED, PRESENT, VERIFIED, Authenticator
 from tests.integration.identity_driver import claims_of, race
 from tests.processes import SLOW, wait_until
@@ -122,7 +122,7 @@ def test_the_answer_this_was_not_me_does_not_fail_because_somebody_signs_in(owne
     with ThreadPoolExecutor(1) as pool:
 
         def while_answering(tx, *arguments):
-            answers.append(pool.submit(owner.in_transaction, refusing.refuse_own, own, notice))
+            answers.append(pool.submit(owner.in_transaction, dispute_change.refuse_own, own, notice))
             wait_until("the answer waits", lambda: tx.session.execute(WAITS_FOR_ME).scalar_one())
             return opening(tx, *arguments)
 
@@ -417,22 +417,22 @@ def newcomer(driver):
 
 def finish_required(newcomer, begun, credential):
     made = passkeys.NewPasskey(begun["ceremony"], credential, "key")
-    return required_factor.finish_required_passkey(newcomer.as_call(), newcomer.pending, made, Browser("web"))
+    return required_two_factor.finish_required_passkey(newcomer.as_call(), newcomer.pending, made, Browser("web"))
 
 
 def test_staff_set_up_a_passkey_before_they_get_a_session(newcomer):
-    begun = newcomer.in_transaction(required_factor.begin_required_passkey, newcomer.pending)
+    begun = newcomer.in_transaction(required_two_factor.begin_required_passkey, newcomer.pending)
     opened = finish_required(newcomer, begun, newcomer.key.create(begun["options"]))
     assert len(opened["recovery_codes"]) == 10
     newcomer.driver.session = opened["session"]
     assert {"mfa", "pwd"} <= set(newcomer.amr())
     with pytest.raises(SessionEnded):
-        newcomer.in_transaction(required_factor.begin_required_passkey, newcomer.pending)
+        newcomer.in_transaction(required_two_factor.begin_required_passkey, newcomer.pending)
 
 
 @pytest.mark.parametrize("how", ["garbage", "another's ceremony", "a ceremony to sign in"])
 def test_what_is_no_new_passkey_gives_no_session(newcomer, other, how):
-    begun = newcomer.in_transaction(required_factor.begin_required_passkey, newcomer.pending)
+    begun = newcomer.in_transaction(required_two_factor.begin_required_passkey, newcomer.pending)
     credential = newcomer.key.create(begun["options"])
     if how == "another's ceremony":
         begun = other.begin_adding()
@@ -447,7 +447,7 @@ def test_what_is_no_new_passkey_gives_no_session(newcomer, other, how):
 def test_a_passkey_is_no_way_past_the_second_factor_that_there_is(owner):
     owner.pending = owner.give_password()
     with pytest.raises(SessionEnded):
-        owner.in_transaction(required_factor.begin_required_passkey, owner.pending)
+        owner.in_transaction(required_two_factor.begin_required_passkey, owner.pending)
 
 
 @pytest.mark.attack("staff remove their last factor, also by two removals at once")

@@ -10,8 +10,8 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.limits.domain import PERSON_SEARCH
 from services.identity.person_search.commands import find_applicant
+from services.identity.rate_limits.domain import PERSON_SEARCH
 from tests.id_numbers import new_id_number
 
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")

@@ -7,9 +7,9 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
-from services.identity.persons import closing, contacts, own_data
-from services.identity.postal import commands
-from services.identity.postal.commands import Printer
+from services.identity.persons import account_closure, contacts, personal_data_export
+from services.identity.postal_addresses import commands
+from services.identity.postal_addresses.commands import Printer
 from tests.integration.identity_driver import PASSWORD
 from tests.support.checks.query_cost import require_same_cost
 
@@ -57,10 +57,10 @@ def test_a_person_gives_changes_and_removes_it(driver):
     assert do(driver, commands.get_address) == STORED
     do(driver, commands.set_address, GERMAN)
     assert do(driver, commands.get_address) == GERMAN
-    assert do(driver, own_data.get_personal_data)["postal_address"] == GERMAN
+    assert do(driver, personal_data_export.get_personal_data)["postal_address"] == GERMAN
     do(driver, commands.remove_address)
     assert do(driver, commands.get_address) is None
-    assert do(driver, own_data.get_personal_data)["postal_address"] is None
+    assert do(driver, personal_data_export.get_personal_data)["postal_address"] is None
     assert looks_at(driver, driver.account) == []
 
 
@@ -72,7 +72,7 @@ def test_it_cannot_be_read_in_the_database_and_is_gone_with_the_account(driver):
         [sealed] = session.execute(rows, about).scalars()
     assert b"Erika Mustermann" not in bytes(sealed)
     assert b"Heidestra" not in bytes(sealed)
-    closing.close_account(driver.as_call(), PASSWORD)
+    account_closure.close_account(driver.as_call(), PASSWORD)
     with driver.database.transaction() as session:
         assert session.execute(rows, about).all() == []
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.identity.oauth.pushed_requests import LIFETIME, PREFIX, SIGN_IN_TIME
+from services.identity.oauth.endpoints.pushed_requests import LIFETIME, PREFIX, SIGN_IN_TIME
 from tests.integration import identity_driver
 from tests.integration.identity_driver import BASE, REDIRECTS, VERIFIER, login_page, race, returned
 from tests.proofs import make_key, make_proof

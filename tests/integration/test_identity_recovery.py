@@ -24,30 +24,30 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from services.identity import store
-from services.identity.codes import queries as code_queries
-from services.identity.codes.tables import one_time_codes
-from services.identity.factors import store as factor_store
+from services.identity.account_recovery import assisted, dispute_change, ownership_proof, password_reset, waiting_period
+from services.identity.account_recovery.leftover_access import list_remains
+from services.identity.account_recovery.tables import recoveries
+from services.identity.auth_factors import store as factor_store
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.tables import identifiers
 from services.identity.keys import Keys
-from services.identity.limits.devices import remember
-from services.identity.limits.domain import RECOVERY_ADDRESS
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.login.rate_limits import limit_sign_in
 from services.identity.mandate_requests import commands as mandate_requests
 from services.identity.mandates import commands as mandates
 from services.identity.mandates.queries import list_mandates
-from services.identity.persons import address_change, claims, closing, password_change
-from services.identity.postal import commands as postal
-from services.identity.recovery import assisted, attempts, finishing, refusing, waiting
-from services.identity.recovery.remains import list_remains
-from services.identity.recovery.tables import recoveries
+from services.identity.otp import queries as code_queries
+from services.identity.otp.tables import one_time_codes
+from services.identity.persons import account_closure, contact_change, contact_claims, password_change
+from services.identity.postal_addresses import commands as postal
+from services.identity.rate_limits.device_cookies import remember
+from services.identity.rate_limits.domain import RECOVERY_ADDRESS
 from services.identity.security_notices import disputes
 from services.identity.security_notices.queries import get_security_notices
 from services.identity.security_notices.tables import security_notices
-from services.identity.sessions import endpoints
+from services.identity.sessions import push_subscriptions
 from services.identity.sessions.queries import get_session
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
-from services.identity.signing_in.tries import limit_sign_in
 from services.identity.staff import commands as staff
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD, race
@@ -233,10 +233,10 @@ def test_who_finishes_holds_nothing_while_somebody_stops_it(owner):
     waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
     with ThreadPoolExecutor(1) as pool:
         with owner.driver.database.transaction() as session:
-            waiting.lock(session, owner.subject)
+            waiting_period.lock(session, owner.subject)
             finishing = pool.submit(owner.finish, code)
             wait_until("it waits", lambda: session.execute(waits_for_me).scalar_one())
-            assert waiting.cancel(session, owner.subject)
+            assert waiting_period.cancel(session, owner.subject)
         with pytest.raises(NotFound):
             finishing.result()
     assert owner.signs_in(PASSWORD)
@@ -274,7 +274,7 @@ def test_beginning_again_neither_shortens_nor_lengthens_the_wait(owner):
 def test_a_stranger_learns_nothing_from_what_is_said(owner):
     clerk = owner.driver.register(roles=("clerk",))
     gone = Owner(owner.driver)
-    closing.close_account(owner.driver.as_call(Actor(gone.subject, "web")), PASSWORD)
+    account_closure.close_account(owner.driver.as_call(Actor(gone.subject, "web")), PASSWORD)
     disabled = Owner(owner.driver)
     with owner.driver.database.transaction() as session:
         staff.disable(owner.driver.tx(session, OPERATOR), disabled.account.username)
@@ -293,7 +293,7 @@ def test_a_stranger_learns_nothing_from_what_is_said(owner):
             owner.prove(secret, "000000")
         assert wrong.value.faults == [{"pointer": "/code", "rule": "code", "value": None}]
         with owner.driver.database.transaction() as session, pytest.raises(NotFound):
-            attempts.show(owner.driver.tx(session), secret)
+            ownership_proof.show(owner.driver.tx(session), secret)
     assert owner.code("mail") is not None
     assert gone.code("mail") is None
     assert disabled.code("mail") is None
@@ -339,7 +339,7 @@ def test_asking_is_the_same_work_for_somebody_staff_and_nobody(owner):
         tx.clear()
         with owner.driver.database.transaction() as session:
             event.listen(session, "before_cursor_execute", note)
-            attempts.begin(owner.driver.tx(session), said, "mail", "en", None)
+            ownership_proof.begin(owner.driver.tx(session), said, "mail", "en", None)
             event.remove(session, "before_cursor_execute", note)
         return list(tx)
 
@@ -363,9 +363,9 @@ def test_codes_of_notices_are_guessed_a_few_times_from_one_address(owner):
     try:
         for _ in range(RECOVERY_ADDRESS.burst):
             with pytest.raises(NotFound):
-                refusing.refuse(owner.driver.as_call(), "2345-6789-abcd")
+                dispute_change.refuse(owner.driver.as_call(), "2345-6789-abcd")
         with pytest.raises(TooManyAttempts):
-            refusing.refuse(owner.driver.as_call(), "2345-6789-abcd")
+            dispute_change.refuse(owner.driver.as_call(), "2345-6789-abcd")
     finally:
         request_context.address.reset(token)
 
@@ -533,10 +533,10 @@ class Addresses:
 
     def begin(self, kind: str, said: str) -> str:
         with self.driver.database.transaction() as session:
-            return address_change.begin(self.driver.tx(session), self.driver.session, kind, said)
+            return contact_change.begin(self.driver.tx(session), self.driver.session, kind, said)
 
     def finish(self, challenge: str, code: str) -> None:
-        address_change.finish(self.driver.as_call(), self.driver.session, challenge, code)
+        contact_change.finish(self.driver.as_call(), self.driver.session, challenge, code)
 
     def change(self, kind: str, said: str) -> None:
         self.finish(self.begin(kind, said), self.owner.code("mail" if kind == "email" else "sms") or "")
@@ -563,7 +563,7 @@ def test_an_address_of_another_account_is_told_so_and_not_added(owner):
     with owner.driver.database.transaction() as session:
         tx = owner.driver.tx(session, NOTIFY)
         assert code_queries.get_codes(tx, [challenge]) == {}
-        assert claims.answer_claims(tx, [challenge])[challenge]["address"] == relative.phone
+        assert contact_claims.answer_claims(tx, [challenge])[challenge]["address"] == relative.phone
     with pytest.raises(InvalidInput):
         mine.finish(challenge, "123456")
     owner.driver.after(minutes=1)
@@ -663,7 +663,7 @@ def test_a_stolen_mailbox_waits_no_shorter_for_having_refused_the_second_factor(
 
 def attempts_shown(owner: Owner, secret: str) -> dict[str, Any]:
     with owner.driver.database.transaction() as session:
-        return attempts.show(owner.driver.tx(session), secret)
+        return ownership_proof.show(owner.driver.tx(session), secret)
 
 
 @pytest.mark.attack("somebody registers another person's address as their own")
@@ -714,7 +714,7 @@ def test_a_look_at_a_notice_changes_nothing(owner):
     owner.tell("password-changed")
     code = owner.code_of("password-changed")
     for _ in range(3):
-        assert refusing.get_notice(owner.driver.as_call(), code)["change"] == "password-changed"
+        assert dispute_change.get_notice(owner.driver.as_call(), code)["change"] == "password-changed"
     assert owner.signs_in(PASSWORD)
 
 
@@ -739,7 +739,7 @@ def test_codes_survive_a_change_of_the_key(owner):
     owner.tell("totp-added")
     code = owner.code_of("totp-added")
     new = Keys(base64.urlsafe_b64encode(b"n" * 32).decode(), COOKIE_KEY)
-    found = refusing.get_notice(owner.driver.as_call(keys=new), code)
+    found = dispute_change.get_notice(owner.driver.as_call(keys=new), code)
     assert found["change"] == "totp-added"
 
 
@@ -786,7 +786,7 @@ def test_who_has_the_old_phone_takes_the_account_back_only_slowly_and_the_new_ph
 
 def sent_to_mail(owner: Owner, secret: str) -> str:
     with owner.driver.database.transaction() as session:
-        attempts.send_other(owner.driver.tx(session), secret)
+        ownership_proof.send_other(owner.driver.tx(session), secret)
     return owner.code("mail") or ""
 
 
@@ -880,7 +880,7 @@ def test_a_lost_phone_that_the_owner_has_removed_comes_back_only_slowly(owner):
     owner.wait(owner.begun())
     owner.driver.after(hours=24)
     owner.run_due()
-    finishing.finish_link(owner.driver.as_call(), owner.code_of("recovery-link"), NEW, None, ["phone"])
+    password_reset.finish_link(owner.driver.as_call(), owner.code_of("recovery-link"), NEW, None, ["phone"])
     assert owner.refuse("phone-changed")["wait_seconds"] == 72 * 3600
     for days in (0, 30):
         owner.driver.after(days=days)
@@ -920,7 +920,7 @@ def test_objections_are_not_answered_from_inside_the_account(owner):
     mine = Addresses(owner)
     notice = owner.tell("recovery-cancelled")
     with owner.driver.database.transaction() as session, pytest.raises(NotFound):
-        refusing.refuse_own(owner.driver.tx(session), mine.driver.session, notice)
+        dispute_change.refuse_own(owner.driver.tx(session), mine.driver.session, notice)
 
 
 def test_who_answers_holds_nothing_while_a_clerk_ends_the_dispute(owner, disputed):
@@ -928,7 +928,7 @@ def test_who_answers_holds_nothing_while_a_clerk_ends_the_dispute(owner, dispute
     waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
     with ThreadPoolExecutor(1) as pool:
         with owner.driver.database.transaction() as session:
-            waiting.lock(session, owner.subject)
+            waiting_period.lock(session, owner.subject)
             answering = pool.submit(owner.refuse_code, code)
             wait_until("it waits", lambda: session.execute(waits_for_me).scalar_one())
             disputes.settle(session, owner.subject, owner.driver.now, by_card=True)
@@ -1015,7 +1015,7 @@ def set_up_by_a_thief(owner: Owner) -> None:
     with driver.database.transaction() as session:
         tx = driver.tx(session, Actor(subject, "web"))
         chat = {"endpoint": f"openid-{secrets.token_hex(8)}"}
-        endpoints.add_endpoint(tx, driver.session, "wechat", chat, "WeChat")
+        push_subscriptions.add_endpoint(tx, driver.session, "wechat", chat, "WeChat")
         mandates.grant(tx, driver.register().username, item="elderly-card", number=None, until=until)
         home = {"addressee": "王五", "postal_code": "638500", "region": "四川省广安市", "street": "思源大道1号"}
         postal.set_address(tx, home)
@@ -1045,7 +1045,7 @@ def test_who_comes_back_says_what_is_not_theirs(owner, knows_it):
     kinds = {"email", "passkey", "totp", "mandate", "chat", "letters"}
     assert {each["kind"] for each in known["remains"]} == kinds, "the phone and the recovery codes are proved"
     ended = [] if knows_it else [each["id"] for each in known["remains"] if each["kind"] != "totp"]
-    finishing.finish_attempt(owner.driver.as_call(), secret, NEW, None, ended)
+    password_reset.finish_attempt(owner.driver.as_call(), secret, NEW, None, ended)
     assert left_in(owner) - {"phone", "recovery"} == (kinds if knows_it else {"totp"})
     with owner.driver.database.transaction() as session:
         consents = session.execute(text("SELECT 1 FROM consents WHERE subject = :s"), {"s": owner.subject}).all()
@@ -1058,18 +1058,18 @@ def test_an_address_that_is_said_to_be_a_strangers_can_object_unless_a_clerk_has
     driver.after(hours=24)
     owner.run_due()
     code = owner.code_of("recovery-link")
-    assert {each["id"] for each in finishing.open_link(driver.as_call(), code)["remains"]} == {"email"}
-    finishing.finish_link(driver.as_call(), code, NEW, None, ["email", "phone", "mandate x"])
+    assert {each["id"] for each in password_reset.open_link(driver.as_call(), code)["remains"]} == {"email"}
+    password_reset.finish_link(driver.as_call(), code, NEW, None, ["email", "phone", "mandate x"])
     assert owner.told()[-2]["addresses"] == {"mail-former": owner.mail, "sms": owner.phone}
     assert "phone" in left_in(owner), "nobody removes what they have proved"
 
     handed = at_counter(owner, owner.number)
-    finishing.finish_link(driver.as_call(), handed["code"], f"{NEW} am Abend", None, ["phone"])
+    password_reset.finish_link(driver.as_call(), handed["code"], f"{NEW} am Abend", None, ["phone"])
     assert owner.told()[-1]["addresses"] == {}
     assert owner.signs_in(f"{NEW} am Abend")
 
 
 def test_a_disputed_address_goes_at_the_counter_unless_the_owner_keeps_it(owner, disputed):
     code = at_counter(owner, owner.number)["code"]
-    remains = finishing.open_link(owner.driver.as_call(), code)["remains"]
+    remains = password_reset.open_link(owner.driver.as_call(), code)["remains"]
     assert {each["kind"]: each["is_doubtful"] for each in remains} == {"phone": True, "email": False}

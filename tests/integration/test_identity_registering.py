@@ -20,20 +20,28 @@ from contracts.errors import (
 )
 from services.identity import store as identity_store
 from services.identity import tables
-from services.identity.access_log.queries import list_entries
-from services.identity.codes.domain import RESEND_AFTER
-from services.identity.codes.queries import get_codes
-from services.identity.identifiers import names, store
+from services.identity.audit_log.queries import list_entries
+from services.identity.counter_presence.commands import make_proof
+from services.identity.counter_presence.domain import CODE
+from services.identity.identifiers import lookup, store
 from services.identity.identifiers.domain import EMAIL, ID_NUMBER, PHONE, Particulars
-from services.identity.persons import assurance_levels, claims, closing, contacts, erasing, own_data, registration
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.otp.domain import RESEND_AFTER
+from services.identity.otp.queries import get_codes
+from services.identity.persons import (
+    account_closure,
+    account_erasure,
+    assurance_levels,
+    contact_claims,
+    contacts,
+    personal_data_export,
+    registration,
+)
 from services.identity.persons.registration import LIFETIME
-from services.identity.persons.registry import Outcome
+from services.identity.persons.registry_client import Outcome
 from services.identity.persons.tables import registrations
-from services.identity.presence.commands import make_proof
-from services.identity.presence.domain import CODE
 from services.identity.sessions.queries import get_session
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import PASSWORD, race
 from tests.statements import counting
@@ -75,11 +83,11 @@ class Somebody:
         in place of a code."""
         with self.driver.database.transaction() as session:
             challenges = self.row(session).challenges
-            found = claims.answer_claims(self.driver.tx(session, SENDER), list(challenges.values()))
+            found = contact_claims.answer_claims(self.driver.tx(session, SENDER), list(challenges.values()))
         return {kind: found[each] for kind, each in challenges.items() if each in found}
 
     def row(self, session):
-        from services.identity.sealing import hash_secret
+        from services.identity.encryption import hash_secret
 
         return session.execute(
             select(registrations).where(registrations.c.secret_hash == hash_secret(self.secret))
@@ -142,7 +150,7 @@ def test_one_address_is_enough_and_nobody_needs_a_user_name(driver, somebody, le
     account = somebody.finish()
     with driver.database.transaction() as session:
         assert set(store.list_confirmed(session, account.subject)) == {kind}
-        assert names.find(session, driver.vault, getattr(somebody, kind)) == account.subject
+        assert lookup.find(session, driver.vault, getattr(somebody, kind)) == account.subject
     assert account.shown == "陈晓明"
     assert somebody.phone[3:] not in account.username
     by_password.sign_in(driver.as_call(), account.username, somebody.said["password"], Browser("web"))
@@ -186,7 +194,7 @@ def test_an_address_that_somebody_has_gets_word_of_that_in_place_of_a_code(drive
 def test_nobody_else_gets_such_word(driver, somebody):
     assert somebody.begin().told() == {}
     with driver.database.transaction() as session, pytest.raises(NotPermitted):
-        claims.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
+        contact_claims.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
 
 
 @pytest.mark.attack("by registering")
@@ -209,7 +217,7 @@ def test_codes_of_many_people_are_read_like_one(driver):
         with counting(driver.database) as statements, driver.database.transaction() as session:
             codes = get_codes(driver.tx(session, SENDER), challenges)
         with counting(driver.database) as more, driver.database.transaction() as session:
-            taken = claims.list_taken(driver.tx(session, SENDER), challenges)
+            taken = contact_claims.list_taken(driver.tx(session, SENDER), challenges)
         return len(codes), len(taken), len(statements), len(more)
 
     holders = [Somebody(driver) for _ in range(4)]
@@ -243,10 +251,10 @@ def test_limits_are_the_same_whoever_has_the_address(driver, somebody):
 def test_a_phone_is_told_a_few_times_a_day_and_the_accounts_owner_once(driver, somebody):
     holder, told = somebody.register(), []
     driver.after(days=1)
-    for _ in range(claims.MOST_ANSWERS + 2):
+    for _ in range(contact_claims.MOST_ANSWERS + 2):
         driver.after(minutes=1)
         told.append(PHONE in Somebody(driver).begin(phone=somebody.phone).told())
-    assert told == [True] * claims.MOST_ANSWERS + [False, False]
+    assert told == [True] * contact_claims.MOST_ANSWERS + [False, False]
     assert events_of(driver, holder.subject).count("account.details-claimed") == 1
     driver.after(days=1)
     assert PHONE in Somebody(driver).begin(phone=somebody.phone).told()
@@ -263,8 +271,8 @@ def test_nobody_uses_up_the_codes_of_whose_address_it_is(driver, somebody):
             break
     else:
         pytest.fail("there is no limit")
-    from services.identity.codes.commands import issue_code
-    from services.identity.codes.domain import Recipient
+    from services.identity.otp.commands import issue_code
+    from services.identity.otp.domain import Recipient
 
     with driver.database.transaction() as session:
         recipient = Recipient(somebody.email, "mail", holder.subject)
@@ -520,13 +528,13 @@ def test_of_two_accounts_that_confirm_one_number_at_once_one_gets_it(driver, som
 )
 def test_only_a_person_for_themselves_has_an_account(driver, actor):
     with driver.database.transaction() as session:
-        for ask in (assurance_levels.get_assurance, own_data.get_personal_data):
+        for ask in (assurance_levels.get_assurance, personal_data_export.get_personal_data):
             with pytest.raises(NotPermitted):
                 ask(driver.tx(session, actor))
     with pytest.raises(NotPermitted):
         assurance_levels.check_registry(driver.as_call(actor), Register(Outcome.MATCH), None)
     with pytest.raises(NotPermitted):
-        closing.close_account(driver.as_call(actor), PASSWORD)
+        account_closure.close_account(driver.as_call(actor), PASSWORD)
 
 
 # The counter
@@ -634,12 +642,12 @@ def test_a_clerk_does_not_find_out_whose_a_number_is(driver):
 def test_papers_are_fetched_by_the_number_that_is_confirmed_and_no_other(driver, somebody):
     account = somebody.register()
     with driver.database.transaction() as session:
-        assert own_data.get_id_number(driver.tx(session, actor_of(account))) is None, (
+        assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) is None, (
             "anybody can claim a number that was not checked"
         )
         said = Particulars(id_number=somebody.said["id_number"])
         store.save(session, driver.vault, account.subject, said, driver.now)
-        assert own_data.get_id_number(driver.tx(session, actor_of(account))) == said.id_number
+        assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) == said.id_number
 
 
 def test_everything_about_me_is_given_to_me_and_no_secret(driver, somebody):
@@ -647,7 +655,7 @@ def test_everything_about_me_is_given_to_me_and_no_secret(driver, somebody):
     driver.account = account
     signed_in = by_password.sign_in(driver.as_call(), account.username, somebody.said["password"], Browser("app"))
     with driver.database.transaction() as session:
-        data = own_data.get_personal_data(driver.tx(session, actor_of(account)))
+        data = personal_data_export.get_personal_data(driver.tx(session, actor_of(account)))
         mine = list_entries(driver.tx(session, actor_of(account)), None, number=None, cursor=None, limit=None)
     assert data["account"]["username"] == account.username
     assert {kind: each["value"] for kind, each in data["identifiers"].items()} == {
@@ -668,8 +676,8 @@ def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, somebody):
     driver.session = by_password.sign_in(driver.as_call(), account.username, password, Browser("web"))["session"]
     tokens = driver.tokens("web")
     with pytest.raises(SignInRefused):
-        closing.close_account(driver.as_call(actor_of(account)), "wrong")
-    closing.close_account(driver.as_call(actor_of(account)), password)
+        account_closure.close_account(driver.as_call(actor_of(account)), "wrong")
+    account_closure.close_account(driver.as_call(actor_of(account)), password)
     assert events_of(driver, account.subject)[-1] == "account.closed"
     with pytest.raises(SignInRefused):
         by_password.sign_in(driver.as_call(), account.username, password, Browser("web"))
@@ -687,7 +695,7 @@ def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, somebody):
     for erased in (account.username, account.name, somebody.email):
         assert erased not in row
     with pytest.raises(NotPermitted):
-        closing.close_account(driver.as_call(actor_of(account)), password)
+        account_closure.close_account(driver.as_call(actor_of(account)), password)
     # the person may register again later
     again = Somebody(driver)
     again.email, again.phone, again.said = somebody.email, somebody.phone, somebody.said
@@ -698,7 +706,7 @@ def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, somebody):
 def test_staff_do_not_close_their_accounts(driver):
     clerk = driver.register(roles=("clerk",))
     with pytest.raises(NotPermitted):
-        closing.close_account(driver.as_call(actor_of(clerk)), PASSWORD)
+        account_closure.close_account(driver.as_call(actor_of(clerk)), PASSWORD)
 
 
 def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpose():
@@ -710,7 +718,7 @@ def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpo
     }
     assert {"identifiers", "browser_sessions", "web_sessions", "token_families", "consents"} <= referring
     # the person does not get data that is valid for a short time only, or that would help somebody to guess
-    assert referring - own_data.SHOWN == {
+    assert referring - personal_data_export.SHOWN == {
         "authorization_codes",
         "claim_notices",
         "client_sessions",
@@ -725,4 +733,4 @@ def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpo
         "visits",
         "web_sessions",
     }
-    assert {table.name for table in erasing.KEPT} == {"accounts", "assurance_changes", "logout_notices"}
+    assert {table.name for table in account_erasure.KEPT} == {"accounts", "assurance_changes", "logout_notices"}

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import update
 
 from services.identity.identifiers.store import raise_level
-from services.identity.oauth.response_modes import MAX_HINT
+from services.identity.oauth.endpoints.response_modes import MAX_HINT
 from services.identity.tables import browser_sessions
 from tests.integration.identity_driver import BASE, REDIRECTS, claims_of, login_page, mail_of, returned
 

@@ -12,20 +12,20 @@ from sqlalchemy import text
 from chassis.db.key_rotation import reseal
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
-from services.identity.factors import enrolment, store
-from services.identity.factors.domain import SEALED_FOR, STEP_ATTEMPTS
-from services.identity.factors.tables import totp_factors
+from services.identity.auth_factors import enrolment, store
+from services.identity.auth_factors.domain import SEALED_FOR, STEP_ATTEMPTS
+from services.identity.auth_factors.tables import totp_factors
+from services.identity.encrypted_columns import SEALED_COLUMNS
+from services.identity.encryption import Seal
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.keys import Keys
-from services.identity.limits.domain import PASSWORD_AGAIN, SECOND_FACTOR
+from services.identity.login import by_password, required_two_factor, two_factor
+from services.identity.login.browser_session import Browser
 from services.identity.persons import password_change
-from services.identity.persons import security as queries
-from services.identity.sealed_columns import SEALED_COLUMNS
-from services.identity.sealing import Seal
+from services.identity.persons import security_overview as queries
+from services.identity.rate_limits.domain import PASSWORD_AGAIN, SECOND_FACTOR
 from services.identity.sessions.queries import get_session
-from services.identity.signing_in import by_password, required_factor, second_step
-from services.identity.signing_in.browser import Browser
 from tests.integration.identity_driver import COOKIE_KEY, PASSWORD, Driver, claims_of, race
 from tests.support.identity.two_factor import Owner, sent_code
 
@@ -214,7 +214,7 @@ def test_a_code_to_the_phone_is_no_code_to_the_mail_address(addressed):
     d.after(minutes=1)
     given = send_code(d, pending, "sms")
     with pytest.raises(InvalidInput), d.database.transaction() as transaction:
-        second_step.send_code(d.tx(transaction), pending, "mail")
+        two_factor.send_code(d.tx(transaction), pending, "mail")
     refused(answer_code, d, pending, "mail", given)
 
 
@@ -242,12 +242,12 @@ def addressed(signed_in):
 
 
 def answer_code(d, pending, kind, given):
-    return second_step.answer(d.as_call(), pending, kind, given)
+    return two_factor.answer(d.as_call(), pending, kind, given)
 
 
 def send_code(d, pending, kind):
     with d.database.transaction() as transaction:
-        second_step.send_code(d.tx(transaction), pending, kind)
+        two_factor.send_code(d.tx(transaction), pending, kind)
     return sent_code(d)
 
 
@@ -276,7 +276,7 @@ def test_the_secret_of_an_app_is_sealed_anew_when_the_key_changes(owner, signed_
     assert reseal(d.database, secrets_of_apps, Seal(new, SEALED_FOR))[1] >= 1, "nothing opens with the new key alone"
     sealed, _ = reseal(d.database, secrets_of_apps, Seal(new, SEALED_FOR, COOKIE_KEY))
     assert sealed >= 1
-    assert second_step.answer(d.as_call(keys=Keys(new)), owner.begin(), "totp", owner.code)["session"]
+    assert two_factor.answer(d.as_call(keys=Keys(new)), owner.begin(), "totp", owner.code)["session"]
     assert reseal(d.database, secrets_of_apps, Seal(COOKIE_KEY, SEALED_FOR, new))[0] >= sealed, (
         "the change of the key can be undone"
     )
@@ -392,13 +392,13 @@ def test_staff_without_a_second_factor_set_one_up_before_they_get_a_session(driv
     driver.account = driver.register(roles=("officer",), department="civil-affairs")
     pending = driver.begin_sign_in(driver.account, "production")
     with driver.database.transaction() as transaction:
-        offer = required_factor.begin_required_totp(driver.tx(transaction), pending)
+        offer = required_two_factor.begin_required_totp(driver.tx(transaction), pending)
     code = pyotp.TOTP(offer["secret"]).at(driver.now)
     with pytest.raises(SessionEnded):
-        second_step.answer(driver.as_call(), pending, "totp", code)
+        two_factor.answer(driver.as_call(), pending, "totp", code)
     with pytest.raises(InvalidInput):
-        required_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], "000000")
-    opened = required_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], code)
+        required_two_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], "000000")
+    opened = required_two_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], code)
     assert len(opened["recovery_codes"]) == 10
     driver.session = opened["session"]
     assert claims_of(driver.tokens()["access_token"])["roles"] == ["officer"]

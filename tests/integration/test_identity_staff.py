@@ -10,16 +10,16 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
-from services.identity.access_log import listing
 from services.identity.accounts.roles import Post, require_operator
+from services.identity.audit_log import cli_listing
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
+from services.identity.login import by_password, required_two_factor, two_factor
+from services.identity.login.browser_session import Browser, open_session
 from services.identity.sessions.queries import get_session
-from services.identity.signing_in import by_password, required_factor, second_step
-from services.identity.signing_in.browser import Browser, open_session
 from services.identity.staff import commands as staff
 from services.identity.staff import queries as staff_queries
-from services.identity.web_sessions import visits
+from services.identity.web_sessions import counter_visits
 from services.identity.web_sessions.commands import save_web_session, use_web_session
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import PASSWORD, claims_of
@@ -210,14 +210,14 @@ def test_a_clerks_visit_ends_with_the_clerk(driver, clerk, manage):
     person, number = known_person(driver)
     proof = driver.read_card(clerk, number)["presence_token"]
     with driver.database.transaction() as transaction:
-        secret = visits.open_visit(provider(driver, transaction), token, proof)
+        secret = counter_visits.open_visit(provider(driver, transaction), token, proof)
     with driver.database.transaction() as transaction:
-        opened = claims_of(visits.get_visit(provider(driver, transaction), secret)["access_token"])
+        opened = claims_of(counter_visits.get_visit(provider(driver, transaction), secret)["access_token"])
     assert (opened["sub"], opened["hall"]) == (person.subject, "civic-centre")
     manage(staff.disable, clerk)
     assert not is_active(driver, "hall", token)
     with driver.database.transaction() as transaction, pytest.raises(SessionEnded):
-        visits.get_visit(provider(driver, transaction), secret)
+        counter_visits.get_visit(provider(driver, transaction), secret)
 
 
 def known_person(driver):
@@ -267,9 +267,9 @@ def by_two_factors(driver, account, channel="web"):
     up."""
     pending = driver.begin_sign_in(account, "production", channel)
     with driver.database.transaction() as transaction:
-        offer = required_factor.begin_required_totp(driver.tx(transaction), pending)
+        offer = required_two_factor.begin_required_totp(driver.tx(transaction), pending)
     code = pyotp.TOTP(offer["secret"]).at(driver.now)
-    opened = required_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], code)
+    opened = required_two_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], code)
     driver.session = opened["session"]
 
 
@@ -338,7 +338,7 @@ def test_a_sign_in_that_waits_for_its_second_factor_gets_nowhere_once_the_accoun
     pending = driver.begin_sign_in(officer, "production")
     manage(staff.disable, officer)
     with pytest.raises((SignInRefused, SessionEnded)):
-        second_step.answer(driver.as_call(), pending, "recovery", "0000-0000")
+        two_factor.answer(driver.as_call(), pending, "recovery", "0000-0000")
     with driver.database.transaction() as transaction, pytest.raises(SignInRefused):
         open_session(driver.tx(transaction), officer.subject, Browser("web"), None, ("pwd",))
 
@@ -353,7 +353,7 @@ def test_the_log_is_listed_a_batch_at_a_time_and_filtered(driver, officer, manag
     hand = Actor("os:somebody", "onehall", "command-line")
 
     def listed(**wanted):
-        return list(listing.list_entries(driver.as_call(hand), listing.Wanted(**wanted), batch=2))
+        return list(cli_listing.list_entries(driver.as_call(hand), cli_listing.Wanted(**wanted), batch=2))
 
     done = ["disabled", "enabled", "disabled", "enabled", "disabled"]
     assert [entry["detail"] for entry in listed(account=officer.username, what="staff")] == done

@@ -13,8 +13,8 @@ from contracts.errors import InvalidInput, NotPermitted
 from services.identity import commands
 from services.identity.clients.domain import Client
 from services.identity.mandate_requests import commands as requests
-from services.identity.mandates import by_apps, queries
 from services.identity.mandates import commands as mandates
+from services.identity.mandates import granted_via_apps, queries
 from services.identity.security_notices.tables import security_notices
 from services.identity.staff import commands as staff
 from tests.integration.identity_driver import BASE, REDIRECTS, SCOPE, SECRETS, claims_of, returned
@@ -127,10 +127,10 @@ def test_what_was_given_with_a_program_ends_with_its_access(driver):
     mine, theirs, former = give(known), give(other), give("web")
     with driver.database.transaction() as session:
         session.execute(text("UPDATE mandates SET client = NULL WHERE id = :id"), {"id": former})
-    listed = do(by_apps.get_app, driver.session, known)["mandates"]
+    listed = do(granted_via_apps.get_app, driver.session, known)["mandates"]
     assert {each["id"]: each["is_certain"] for each in listed} == {mine: True, former: False}
 
-    do(by_apps.end_app, driver.session, known, [mine, "x"])
+    do(granted_via_apps.end_app, driver.session, known, [mine, "x"])
     assert driver.authorize(known)["page"] == "consent"
     given = {each["id"]: each["status"] for each in do(queries.list_mandates)["given"]}
     assert given == {mine: "ended", theirs: "offered", former: "offered"}
@@ -145,7 +145,7 @@ def test_nobody_ends_what_somebody_else_has_given(driver):
     driver.account = agent
     driver.sign_in(agent)
     with driver.database.transaction() as session:
-        by_apps.end_app(driver.tx(session), driver.session, known, [given])
+        granted_via_apps.end_app(driver.tx(session), driver.session, known, [given])
     with driver.database.transaction() as session:
         [found] = queries.list_mandates(driver.tx(session, Actor(principal.subject, "web")))["given"]
     assert found["status"] == "offered"

@@ -17,11 +17,11 @@ from sqlalchemy import text
 
 from services.identity import commands
 from services.identity.clients.domain import REFRESH_TOKEN_ABSOLUTE, SECRET_AUTH_METHODS, Client
+from services.identity.encryption import hash_secret
 from services.identity.oauth import store
 from services.identity.oauth.domain import CODE_LIFETIME, REFRESH_GRACE, REFRESH_TOKEN_IDLE, TokenFamily
-from services.identity.oauth.resources import BROKER
+from services.identity.oauth.resource_indicators import BROKER
 from services.identity.oauth.tokens import AUDIENCE
-from services.identity.sealing import hash_secret
 from tests.integration import identity_driver
 from tests.integration.identity_driver import (
     BASE,

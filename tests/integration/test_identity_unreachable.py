@@ -14,7 +14,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import EMAIL, Particulars
 from services.identity.identifiers.tables import identifiers
-from services.identity.persons.unreachable import mark_unreachable
+from services.identity.persons.email_bounces import mark_unreachable
 from services.identity.web_sessions.commands import save_web_session, use_web_session
 from tests.integration.identity_driver import claims_of
 from tests.statements import counting

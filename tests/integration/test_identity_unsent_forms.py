@@ -9,10 +9,10 @@ from sqlalchemy import func, select
 from contracts.actors import Actor, Mandate
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.identity import commands as identity
-from services.identity.persons import closing
-from services.identity.unsent_forms import commands
-from services.identity.unsent_forms.domain import MOST, MOST_BYTES
-from services.identity.unsent_forms.tables import unsent_forms
+from services.identity.form_recovery import commands
+from services.identity.form_recovery.domain import MOST, MOST_BYTES
+from services.identity.form_recovery.tables import unsent_forms
+from services.identity.persons import account_closure
 from tests.integration.identity_driver import PASSWORD
 
 FORM = {"page": "/cases/OH-1", "sent_to": "/cases/OH-1/notes", "fields": [["text", "二十分钟的字\n𰻝"]]}
@@ -109,7 +109,7 @@ def test_nobody_fills_the_database_with_them(do, driver):
 def test_it_goes_with_the_account(do, driver):
     person = driver.register()
     keep(do, driver, person)
-    closing.close_account(driver.as_call(Actor(person.subject, "web")), PASSWORD)
+    account_closure.close_account(driver.as_call(Actor(person.subject, "web")), PASSWORD)
     assert count(do, person) == 0
     with pytest.raises(NotFound):
         keep(do, driver, person)

@@ -10,19 +10,19 @@ from sqlalchemy import text
 
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
-from services.identity import passwords
+from services.identity import password_hashing
 from services.identity import store as identity_store
+from services.identity.account_recovery.store import set_password
 from services.identity.accounts.roles import Post
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.persons import at_counter
-from services.identity.recovery.store import set_password
-from services.identity.signing_in import by_upstream
-from services.identity.signing_in.browser import Browser
+from services.identity.login import by_upstream
+from services.identity.login.browser_session import Browser
+from services.identity.persons import counter_registration
 from services.identity.staff import commands as staff
-from services.identity.staff import offices
+from services.identity.staff import role_sync
 from services.identity.staff import store as staff_store
-from services.identity.staff.office_rules import Rules
+from services.identity.staff.role_mapping_rules import Rules
 from services.identity.upstreams import store
 from tests.id_numbers import new_id_number
 from tests.support.identity.citizens import new_phone
@@ -62,7 +62,7 @@ def match_of(upstream, person):
 def give_roles_to_group(upstream):
     d = upstream.driver
     with d.database.transaction() as session:
-        offices.save_rules(d.tx(session, SYSTEM), upstream.name, Rules((("2", Post(**OFFICER)),)), has_list=True)
+        role_sync.save_rules(d.tx(session, SYSTEM), upstream.name, Rules((("2", Post(**OFFICER)),)), has_list=True)
 
 
 # Asking first
@@ -207,14 +207,14 @@ def test_joining_confirms_no_number_and_opens_an_account_from_a_counter(upstream
     d = upstream.driver
     for target in ("registered", "counter"):
         person = upstream.person(name=new_name())
-        at_counter.register_at_counter(d.as_call(clerk), None, person.document[1], person.name)
+        counter_registration.register_at_counter(d.as_call(clerk), None, person.document[1], person.name)
         made = make_new(upstream, upstream.come_back(person)["arrival"])
         kept = registered(d, person.name).username if target == "registered" else person.document[1]
         assert run("user", "join", made.username, kept, "--yes")[0] == 0
         upstream.sign_in(person)
         assert d.account.assurance == (1 if target == "registered" else 3)
     with d.database.transaction() as session:
-        assert identity_store.get_hash(session, d.account.subject) == passwords.NOBODY, "it can be recovered"
+        assert identity_store.get_hash(session, d.account.subject) == password_hashing.NOBODY, "it can be recovered"
 
 
 @pytest.mark.attack("somebody whose external login has another person's phone number or name gets into their account")

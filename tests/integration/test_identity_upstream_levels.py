@@ -8,7 +8,7 @@ import pytest
 
 from services.identity.identifiers import store as persons
 from services.identity.upstreams import commands
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import claims_of
 from tests.support.identity.counter import say

@@ -9,15 +9,15 @@ import pyotp
 import pytest
 
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, SignInTooOld
-from services.identity.codes.queries import get_codes
-from services.identity.factors import enrolment
-from services.identity.factors import store as factors
-from services.identity.factors.owner import require_fresh_owner
-from services.identity.persons import password_change, security
-from services.identity.recovery import refusing
+from services.identity.account_recovery import dispute_change
+from services.identity.auth_factors import enrolment
+from services.identity.auth_factors import store as factors
+from services.identity.auth_factors.reauthentication import require_fresh_owner
+from services.identity.login import by_otp, by_upstream, required_two_factor, two_factor
+from services.identity.login.browser_session import Browser
+from services.identity.otp.queries import get_codes
+from services.identity.persons import password_change, security_overview
 from services.identity.security_notices.commands import note_change
-from services.identity.signing_in import by_code, by_upstream, required_factor, second_step
-from services.identity.signing_in.browser import Browser
 from services.identity.staff import commands as staff
 from services.identity.upstreams import commands
 from tests.integration.identity_driver import BASE, claims_of, returned
@@ -56,14 +56,14 @@ def come_back(upstream, person, url=None, *, needs_fresh=False, **limit):
 
 
 def answer(d, pending, kind, given, **configuration):
-    opened = second_step.answer(d.as_call(**configuration), pending, kind, given, previous=d.session)
+    opened = two_factor.answer(d.as_call(**configuration), pending, kind, given, previous=d.session)
     d.session = opened.get("session", d.session)
     return opened
 
 
 def enter_code(d, pending, **configuration):
     d.after(minutes=1)
-    call(d, second_step.send_code, pending, "sms")
+    call(d, two_factor.send_code, pending, "sms")
     return answer(d, pending, "sms", sent_code(d), **configuration)
 
 
@@ -72,7 +72,7 @@ def confirm(upstream, person):
 
 
 def is_fresh(d):
-    shown = call(d, security.get_security, d.session)["is_fresh"]
+    shown = call(d, security_overview.get_security, d.session)["is_fresh"]
     try:
         call(d, require_fresh_owner, d.session)
     except SignInTooOld:
@@ -115,12 +115,12 @@ def test_nothing_replaces_the_code_to_the_phone(upstream, person):
         factors.save_code_factor(session, d.account.subject, "mail", d.now)
     d.after(minutes=20)
     pending = come_back(upstream, person, needs_fresh=True)["pending"]
-    assert call(d, second_step.get_pending, pending)["kinds"] == ["sms"]
+    assert call(d, two_factor.get_pending, pending)["kinds"] == ["sms"]
     with pytest.raises(InvalidInput):
-        call(d, second_step.send_code, pending, "mail")
+        call(d, two_factor.send_code, pending, "mail")
     with pytest.raises(SignInRefused):
-        call(d, second_step.complete, call(d, second_step.require_pending, pending), Browser("web"), "passkey")
-    call(d, second_step.send_code, pending, "sms")
+        call(d, two_factor.complete, call(d, two_factor.require_pending, pending), Browser("web"), "passkey")
+    call(d, two_factor.send_code, pending, "sms")
     right = sent_code(d)
     wrong = [("sms", f"{(int(right) + 1) % 10**6:06}"), ("totp", app.at(d.now)), ("known", person.document[1][-6:])]
     for kind, given in (*wrong, ("mail", right), ("recovery", right)):
@@ -141,7 +141,7 @@ def test_the_code_replaces_no_other_second_factor(upstream, person):
     app = add_app(d)
     d.after(minutes=20)
     pending = confirm(upstream, person)["pending"]
-    assert call(d, second_step.get_pending, pending)["kinds"] == ["totp", "recovery"]
+    assert call(d, two_factor.get_pending, pending)["kinds"] == ["totp", "recovery"]
     assert not is_fresh(d)
     answer(d, pending, "totp", app.at(d.now))
     assert is_fresh(d)
@@ -153,9 +153,9 @@ def test_staff_set_up_their_second_factor_after_the_code_and_not_instead(upstrea
     make_officer(d)
     pending = come_back(upstream, person, needs_fresh=True, environment="production")["pending"]
     with pytest.raises(SessionEnded):
-        call(d, required_factor.begin_required_totp, pending)
+        call(d, required_two_factor.begin_required_totp, pending)
     assert "session" not in enter_code(d, pending, environment="production")
-    assert call(d, required_factor.begin_required_totp, pending)["secret"]
+    assert call(d, required_two_factor.begin_required_totp, pending)["secret"]
 
 
 @pytest.mark.attack("somebody uses a browser that is still signed in at an external login to take over an account")
@@ -180,10 +180,10 @@ def test_everybody_without_a_password_is_offered_a_way_that_works(upstream, pers
     assert ways() == ([name], None, ["recovery", "counter"])
     upstream.sign_in(upstream.person(signed_in_at=None, email=f"{new_phone()}@example.org"))
     assert ways() == ([], None, ["recovery", "counter"])
-    assert not call(d, security.get_security, d.session)["may_change_address"]
+    assert not call(d, security_overview.get_security, d.session)["may_change_address"]
     upstream.sign_in(upstream.person(signed_in_at=None, document=None))
     assert ways() == ([], name, [])
-    assert call(d, security.get_security, d.session)["may_change_address"]
+    assert call(d, security_overview.get_security, d.session)["may_change_address"]
     make_officer(d)
     call(d, commands.set_open, name, is_open=False)
     assert ways() == ([], None, ["operator"])
@@ -255,7 +255,7 @@ def test_a_client_that_names_the_person_needs_no_fresh_sign_in(upstream, person)
 def ask_for_code(d, person):
     """Return the challenge of a sign-in by text message, and the code if one was sent."""
     d.after(minutes=1)
-    challenge = call(d, by_code.begin, person.phone, "en", None)
+    challenge = call(d, by_otp.begin, person.phone, "en", None)
     return challenge, call(d, get_codes, [challenge], actor=NOTIFY).get(challenge, {}).get("code")
 
 
@@ -263,9 +263,9 @@ def ask_for_code(d, person):
 def test_a_text_message_signs_them_in_during_an_outage_and_changes_nothing(upstream, person):
     d = upstream.driver
     call(d, commands.set_open, upstream.name, is_open=False)
-    pending = by_code.prove(d.as_call(), *ask_for_code(d, person), Browser("web"))["pending"]
+    pending = by_otp.prove(d.as_call(), *ask_for_code(d, person), Browser("web"))["pending"]
     assert answer(d, pending, "known", person.document[1][-6:])["subject"] == d.account.subject
-    assert not call(d, security.get_security, d.session)["may_change_address"]
+    assert not call(d, security_overview.get_security, d.session)["may_change_address"]
     with pytest.raises(SignInTooOld):
         password_change.change_password(d.as_call(), d.session, "", NEW_PASSWORD)
 
@@ -281,9 +281,9 @@ def test_this_was_not_me_ends_all_codes(upstream, person):
     d = upstream.driver
     confirm(upstream, person)
     under_way, earlier = come_back(upstream, person, needs_fresh=True)["pending"], ask_for_code(d, person)
-    call(d, refusing.refuse_own, d.session, call(d, note_change, d.account.subject, "new-device"))
+    call(d, dispute_change.refuse_own, d.session, call(d, note_change, d.account.subject, "new-device"))
     with pytest.raises(SignInRefused):
-        by_code.prove(d.as_call(), *earlier, Browser("web"))
+        by_otp.prove(d.as_call(), *earlier, Browser("web"))
     with pytest.raises(SessionEnded):
         enter_code(d, under_way)
     assert ask_for_code(d, person)[1] is None

@@ -13,26 +13,26 @@ from sqlalchemy import text
 
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld
 from contracts.id_numbers import with_check_digit
-from services.identity import passwords
+from services.identity import password_hashing
 from services.identity import store as identity_store
-from services.identity.factors import enrolment
-from services.identity.factors import store as factors
+from services.identity.account_recovery import dispute_change
+from services.identity.account_recovery.store import find_person
+from services.identity.auth_factors import enrolment
+from services.identity.auth_factors import store as factors
 from services.identity.identifiers import store as persons
+from services.identity.login import two_factor
 from services.identity.mandates import commands as mandates
 from services.identity.persons import (
-    address_change,
+    account_closure,
     assurance_levels,
-    at_counter,
-    closing,
-    own_data,
+    contact_change,
+    counter_registration,
     password_change,
-    security,
+    personal_data_export,
+    security_overview,
 )
-from services.identity.recovery import refusing
-from services.identity.recovery.store import find_person
-from services.identity.signing_in import second_step
 from services.identity.upstreams import commands, store
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import PASSWORD, claims_of, race
 from tests.statements import counting
@@ -78,7 +78,7 @@ def test_somebody_new_sees_one_page_and_has_an_account(upstream):
         assert (account.name, account.assurance, account.locale) == (NAME, 2, "en")
         assert persons.get_confirmed(session, d.vault, account.subject, "id_number") == person.document[1]
         assert find_person(session, d.vault, person.phone).subject == account.subject, "it can be recovered"
-        assert identity_store.get_hash(session, account.subject) == passwords.NOBODY
+        assert identity_store.get_hash(session, account.subject) == password_hashing.NOBODY
     assert upstream.come_back(person)["subject"] == account.subject, "from now on they are signed in at once"
 
 
@@ -162,7 +162,7 @@ def test_who_has_an_account_without_a_number_connects_it_and_rises(upstream):
 
 def test_an_account_from_a_counter_opens_for_whoever_has_shown_their_face(upstream, clerk):
     d, number = upstream.driver, new_id_number()
-    at_counter.register_at_counter(d.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
     with d.database.transaction() as session:
         opened = persons.find(session, d.vault, "id_number", number)
     person = upstream.person(document=("id_number", number), has_shown_face=True)
@@ -172,7 +172,7 @@ def test_an_account_from_a_counter_opens_for_whoever_has_shown_their_face(upstre
 
 def test_without_the_face_a_clerk_joins_the_two(upstream, clerk):
     d, number = upstream.driver, new_id_number()
-    at_counter.register_at_counter(d.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
     arrival = upstream.come_back(upstream.person(document=("id_number", number)))["arrival"]
     assert upstream.why(arrival) == "counter"
     made = upstream.go_on(arrival)["subject"]
@@ -251,7 +251,7 @@ def test_who_agreed_to_sign_in_does_not_get_a_new_account(upstream):
     d, person = upstream.driver, upstream.person(document=None)
     upstream.sign_in(person)
     arrival = upstream.come_back(person, is_expected=False)["arrival"]
-    closing.close_account(d.as_call(), "", d.session)
+    account_closure.close_account(d.as_call(), "", d.session)
     assert upstream.why(upstream.go_on(arrival)["arrival"]) == "new"
 
 
@@ -293,7 +293,7 @@ def test_a_second_factor_is_asked_for_as_after_a_password(upstream):
     d.after(minutes=1)
     pending = upstream.come_back(person)["pending"]
     code = pyotp.TOTP(offer["secret"]).at(d.now)
-    d.session = second_step.answer(d.as_call(), pending, "totp", code)["session"]
+    d.session = two_factor.answer(d.as_call(), pending, "totp", code)["session"]
     assert claims_of(d.tokens()["id_token"])["amr"] == ["fed", "otp", "mfa"]
 
 
@@ -340,7 +340,7 @@ def test_the_only_way_in_cannot_be_removed_and_a_password_is_another(upstream):
         remove(d, "upstream", upstream.name)
     assert refused.value.faults[0]["rule"] == "lastWay"
     with d.database.transaction() as session:
-        shown = security.get_security(d.tx(session), d.session)
+        shown = security_overview.get_security(d.tx(session), d.session)
     assert ([each["label"] for each in shown["upstreams"]], shown["has_password"]) == ([LABEL], False)
     password_change.change_password(d.as_call(), d.session, "", "blauer Regenschirm am Montag")
     remove(d, "upstream", upstream.name)
@@ -365,8 +365,8 @@ def test_whoever_has_no_address_yet_can_add_one_though_the_upstream_says_no_time
 
 def change_address(d, kind, said):
     with d.database.transaction() as session:
-        challenge = address_change.begin(d.tx(session), d.session, kind, said)
-    address_change.finish(d.as_call(), d.session, challenge, sent_code(d))
+        challenge = contact_change.begin(d.tx(session), d.session, kind, said)
+    contact_change.finish(d.as_call(), d.session, challenge, sent_code(d))
 
 
 def test_the_first_password_needs_a_sign_in_of_now(upstream):
@@ -386,7 +386,7 @@ def test_this_was_not_me_removes_all_links(upstream):
     with d.database.transaction() as session:
         notice = text("SELECT id FROM security_notices WHERE subject = :subject AND change = 'upstream-added'")
         found = session.execute(notice, {"subject": d.account.subject}).scalar()
-        refusing.refuse_own(d.tx(session), d.session, found)
+        dispute_change.refuse_own(d.tx(session), d.session, found)
     assert upstream.account_of(person) is None
     assert upstream.why(upstream.come_back(person)["arrival"]) == "new"
 
@@ -398,15 +398,15 @@ def test_nobody_sets_the_first_password_after_the_answer_that_this_was_not_me(up
     with pytest.raises(SessionEnded):
         while_refused(d, change)
     with d.database.transaction() as session:
-        assert identity_store.get_hash(session, d.account.subject) == passwords.NOBODY
+        assert identity_store.get_hash(session, d.account.subject) == password_hashing.NOBODY
 
 
 def test_without_a_password_one_closes_the_account_after_a_new_sign_in(upstream):
     d, person = upstream.driver, upstream.person()
     upstream.sign_in(person)
     with pytest.raises(SignInRefused):
-        closing.close_account(d.as_call(), PASSWORD)
-    closing.close_account(d.as_call(), "", d.session)
+        account_closure.close_account(d.as_call(), PASSWORD)
+    account_closure.close_account(d.as_call(), "", d.session)
     assert upstream.account_of(person) is None
 
 
@@ -414,7 +414,7 @@ def test_ones_own_data_name_the_login(upstream):
     person = upstream.person()
     upstream.sign_in(person)
     with upstream.driver.database.transaction() as session:
-        links = own_data.get_personal_data(upstream.driver.tx(session))["upstream_links"]
+        links = personal_data_export.get_personal_data(upstream.driver.tx(session))["upstream_links"]
     assert [(each["upstream"], each["their_subject"]) for each in links] == [(upstream.name, person.subject)]
 
 

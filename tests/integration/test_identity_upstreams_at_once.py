@@ -10,7 +10,7 @@ import pytest
 
 from contracts.errors import SessionEnded, SignInRefused
 from services.identity.identifiers import store as persons
-from services.identity.persons import at_counter
+from services.identity.persons import counter_registration
 from services.identity.upstreams import store
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import race
@@ -63,7 +63,7 @@ def test_the_owner_of_a_known_number_connects_it_once(upstream):
 @pytest.mark.parametrize("has_shown_face", [True, False])
 def test_the_account_from_a_counter_opens_once_or_stays_closed(upstream, clerk, has_shown_face):
     d, number = upstream.driver, new_id_number()
-    at_counter.register_at_counter(d.as_call(clerk), None, number, NAME)
+    counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
     with d.database.transaction() as session:
         opened = persons.find(session, d.vault, "id_number", number)
     person = upstream.person(document=("id_number", number), has_shown_face=has_shown_face)

@@ -14,9 +14,9 @@ from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
-from services.cases import commands, joined_accounts, own_data
+from services.cases import account_merge, commands, personal_data_export
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.domain import KEPT
@@ -25,7 +25,7 @@ from services.notify import commands as notify_commands
 from services.notify import store as notify_store
 from services.notify.queries import list_inbox
 from services.rating.encounters import commands as encounter_commands
-from services.rating.messages import writing
+from services.rating.messages import submission
 from services.rating.messages.queries import list_own_messages
 from tests.encounters import Case
 from tests.support.rating.messages import Hall
@@ -61,11 +61,11 @@ def test_cases_and_drafts_come_along(cases_database, former, person):
         number = commands.submit_case(tx, filing)["number"]
         drafts.save_draft(tx, draft, ITEM, {"full_name": "陈秀英"}, 0)
     with cases_database.transaction() as session:
-        joined_accounts.join_accounts(session, joined(former, person))
+        account_merge.join_accounts(session, joined(former, person))
         # the event may come twice
-        joined_accounts.join_accounts(session, joined(former, person))
+        account_merge.join_accounts(session, joined(former, person))
     with opened(cases_database, actor=person) as tx:
-        assert [each["number"] for each in own_data.list_own_cases(tx, None, None)["items"]] == [number]
+        assert [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]] == [number]
         assert draft_queries.get_draft(tx, draft)["draft"]["form"] == {"full_name": "陈秀英"}
         events = "SELECT body::json->'data' FROM outbox WHERE body::json->>'type' = 'applicant.joined'"
         data = [each for each in tx.session.execute(text(events)).scalars() if each["number"] == number]
@@ -84,7 +84,7 @@ def test_reminders_come_along(cases_database, former, person):
     with opened(cases_database, actor=person) as tx:
         reminders.plan_applying(tx, ITEM, days[0])
     with cases_database.transaction() as session:
-        joined_accounts.join_accounts(session, joined(former, person))
+        account_merge.join_accounts(session, joined(former, person))
         found = text("SELECT key, data::jsonb ->> 'applicant' FROM schedule WHERE starts_with(key, :key || ' ')")
         kept = session.execute(found, {"key": person.subject}).all()
         left = session.execute(found, {"key": former.subject}).all()
@@ -102,13 +102,13 @@ def test_what_was_being_filed_comes_along_later(cases_database, former, person):
 
     own, first = file(person), file(former)
     with cases_database.transaction() as session:
-        joined_accounts.join_accounts(session, joined(former, person))
+        account_merge.join_accounts(session, joined(former, person))
     late = file(former)
     with cases_database.transaction() as session:
-        due = scheduled_events.hold(session, joined_accounts.AGAIN, former.subject)
-        joined_accounts.join_again(session, due)
+        due = scheduled_events.hold(session, account_merge.AGAIN, former.subject)
+        account_merge.join_again(session, due)
     with opened(cases_database, actor=person) as tx:
-        listed = [each["number"] for each in own_data.list_own_cases(tx, None, None)["items"]]
+        listed = [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]]
         events = "SELECT body::json->'data'->>'number' FROM outbox WHERE body::json->>'type' = 'applicant.joined'"
         said = [number for number in tx.session.execute(text(events)).scalars() if number in (own, first, late)]
     assert sorted(listed) == sorted([own, first, late])
@@ -129,7 +129,7 @@ def test_no_table_of_cases_keeps_the_former_applicant(cases_database):
             )
         )
         kept = {tuple(each) for each in columns}
-    changed = set(re.findall(r"UPDATE (\w+) SET (applicant|holder) =", inspect.getsource(joined_accounts)))
+    changed = set(re.findall(r"UPDATE (\w+) SET (applicant|holder) =", inspect.getsource(account_merge)))
     assert changed == kept
 
 
@@ -154,7 +154,7 @@ def test_messages_to_departments_come_along(rating_database, person):
     hall = Hall(rating_database)
     (former, message), (stranger, _) = hall.write(), hall.write()
     with rating_database.transaction() as session:
-        writing.join_writer(session, joined(former, person))
+        submission.join_writer(session, joined(former, person))
     assert [each["id"] for each in hall.call(person, list_own_messages, None, None)["items"]] == [message["id"]]
     assert len(hall.call(stranger, list_own_messages, None, None)["items"]) == 1
 

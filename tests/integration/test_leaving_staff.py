@@ -15,13 +15,13 @@ from contracts.errors import InvalidInput, NotPermitted
 from contracts.events import StaffAppointed, StaffLeft
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.casework import staff, staff_departure
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
-from services.cases.handling import leaving, staff
-from services.rating.matters import commands as matters
-from services.rating.matters import leaving as leaving_matters
-from services.rating.matters import store as matter_store
-from services.rating.matters.domain import DEPARTMENT, MESSAGE, Matter, Step
+from services.rating.tickets import commands as matters
+from services.rating.tickets import staff_departure as leaving_matters
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import DEPARTMENT, MESSAGE, Matter, Step
 from tests.rating_transactions import rating_transaction
 from tests.statements import counting
 from tests.transactions import opened
@@ -78,7 +78,7 @@ class Office:
 
     def give_back(self, officer, places=EVERYWHERE_ONE_REGION):
         with opened(self.database, now=NOW + HOUR, places=places) as tx:
-            leaving.give_back(tx, officer.subject)
+            staff_departure.give_back(tx, officer.subject)
 
     def assignee(self, number):
         with self.database.transaction() as session:

@@ -9,35 +9,35 @@ from sqlalchemy import text
 
 from chassis.crypto.encryption import Seal
 from contracts.actors import Actor
-from services.cases import commands, own_data, seals
+from services.cases import commands, encryption, personal_data_export
 from services.cases import queries as case_queries
 from services.cases.application import Application
 from services.cases.attachments import store as attachment_store
 from services.cases.attachments.domain import Attachment
 from services.cases.case_number import filing_day
-from services.cases.catalogue.files import shipped
+from services.cases.casework import notes
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents import queries as document_queries
 from services.cases.drafts import commands as drafting
 from services.cases.drafts import queries as draft_queries
-from services.cases.evidence import consenting
+from services.cases.evidence import consent
 from services.cases.evidence import queries as evidence_queries
-from services.cases.handling import notes
 from services.cases.joint import queries as joint_queries
 from services.cases.joint_parts import store as joint_store
 from services.cases.joint_parts.domain import JointCase
 from services.cases.joint_parts.store import Held
-from services.cases.lists import persons
+from services.cases.lists import person_search
 from services.cases.results import queries as result_queries
 from services.cases.results import store as result_store
 from services.cases.results.domain import Content, Result
+from services.cases.second_officer_confirmation import queries as taking_back_queries
 from services.cases.service import CasesService
 from services.cases.subscriptions import queries as subscription_queries
-from services.cases.taking_back import queries as taking_back_queries
 from services.cases.webhooks import queries as webhook_queries
-from services.identity.access_log import commands as access_log_commands
-from services.identity.access_log import queries as access_log_queries
-from services.identity.access_log.domain import Look
-from services.identity.look_reports import queries as report_queries
+from services.identity.access_disputes import queries as report_queries
+from services.identity.audit_log import commands as access_log_commands
+from services.identity.audit_log import queries as access_log_queries
+from services.identity.audit_log.domain import Look
 from services.identity.mandates import queries as mandate_queries
 from services.identity.service import IdentityService
 from services.identity.sessions import own_sessions
@@ -58,7 +58,7 @@ NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)
 ME = str(uuid.uuid4())
 CITIZEN = Actor(subject=ME, client="web")
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-DRAFTS, FILES = Seal(KEY, seals.DRAFTS), Seal(KEY, seals.FILES)
+DRAFTS, FILES = Seal(KEY, encryption.DRAFTS), Seal(KEY, encryption.FILES)
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs", scopes=("cases",))
 NAME = f"cost-{ME[:8]}"
 NOTIFY = Actor("notify", "notify", scopes=("contacts",))
@@ -224,8 +224,8 @@ GROWN = {
         _draft,
         lambda of, session: draft_queries.list_drafts(transaction(session, of.of, NOW), None)["items"],
     ),
-    "list_own_drafts": (_draft, lambda of, session: own_data.list_own_drafts(transaction(session, of.of))),
-    "list_own_waiting": (_held, lambda of, session: own_data.list_own_waiting(transaction(session, of.of))),
+    "list_own_drafts": (_draft, lambda of, session: personal_data_export.list_own_drafts(transaction(session, of.of))),
+    "list_own_waiting": (_held, lambda of, session: personal_data_export.list_own_waiting(transaction(session, of.of))),
     "list_joint_cases": (
         _held,
         lambda of, session: joint_queries.list_joint_cases(transaction(session, of.of), None, None)["items"],
@@ -236,7 +236,7 @@ GROWN = {
     ),
     "list_cases_of": (
         lambda of, session, _n: of.case(session),
-        lambda of, session: persons.list_cases_of(transaction(session, CLERK), of.of.subject)["items"],
+        lambda of, session: person_search.list_cases_of(transaction(session, CLERK), of.of.subject)["items"],
     ),
 }
 
@@ -261,7 +261,7 @@ def test_the_documents_and_the_evidence_of_a_case(cases_database):
         def evidence():
             return evidence_queries.list_of_case(transaction(session, of.of), number)
 
-        consenting.consent(transaction(session, of.of, NOW), number, "residence-permit")
+        consent.consent(transaction(session, of.of, NOW), number, "residence-permit")
         made = []
         for files in (1, 5):
             for _ in range(files):

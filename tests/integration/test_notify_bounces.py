@@ -16,14 +16,14 @@ import pytest
 
 from chassis.db.database import Database
 from services.notify import store
-from services.notify.api import ApiUnavailable
-from services.notify.bounces import mailbox, reader
+from services.notify.api_client import ApiUnavailable
+from services.notify.bounces import mailbox, poller
 from services.notify.bounces.mailbox import BounceSettings, MailboxAway
-from services.notify.bounces.reader import BounceReader
-from services.notify.choices import commands as choices
+from services.notify.bounces.poller import BounceReader
 from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL
-from services.notify.sender.contents import News
+from services.notify.preferences import commands as choices
+from services.notify.sender.content_lookup import News
 from tests import dovecot
 from tests.bounces import ADDRESS, complaint, report
 from tests.dovecot import PASSWORD, USER, Dovecot
@@ -225,7 +225,7 @@ def test_a_complaint_about_a_code_changes_no_choice(hall):
 def test_one_replica_reads_at_a_time(hall):
     hall.imap.receive(report(hall.tell()))
     with psycopg2.connect(hall.database.url) as other, other.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_lock(%s)", (reader._LOCK,))
+        cursor.execute("SELECT pg_advisory_lock(%s)", (poller._LOCK,))
         hall.reader.turn()
         assert hall.imap.count_unseen() == 1
     other.close()

@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from contracts.actors import SYSTEM
 from contracts.errors import BulletinActionNotAllowed, BulletinIsOwn, InvalidInput, NotFound, NotPermitted
-from services.notify.bulletins import content, files, queries
+from services.notify.bulletins import files, queries, validation
 from tests.support.notify.bulletins import NAME, Office, office, officer, received, upload  # noqa: F401 - a fixture
 
 
@@ -147,5 +147,5 @@ def test_a_bulletin_from_before_there_were_files_opens(office):  # noqa: F811
 
 
 def test_a_name_keeps_what_a_feed_can_hold():
-    assert content.read_file_name(NAME) == NAME
-    assert content.read_file_name("a\ufffeb.pdf") == "ab.pdf"
+    assert validation.read_file_name(NAME) == NAME
+    assert validation.read_file_name("a\ufffeb.pdf") == "ab.pdf"

@@ -12,14 +12,14 @@ import httpx2
 import pytest
 
 from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
-from services.notify.bulletins import commands, posts
-from services.notify.channels.articles import CERTAIN_SECONDS, Articles
+from services.notify.bulletins import commands, cross_posts
 from services.notify.channels.wechat import WechatSettings
 from services.notify.channels.wechat_account import WechatAccount
+from services.notify.channels.wechat_articles import CERTAIN_SECONDS, Articles
 from services.notify.channels.weibo import Weibo, WeiboSettings
 from services.notify.sender import store as deliveries
 from services.notify.sender.bulletins import Bulletins
-from services.notify.sender.sending import DeliverySender
+from services.notify.sender.worker import DeliverySender
 from tests import post_office, wechat, weibo
 from tests.processes import SLOW
 from tests.support.notify.bulletins import Office, upload
@@ -72,7 +72,7 @@ class Press(post_office.Office):
         articles = Articles(WechatAccount(official, http()), http(base_url=self.gateway.url), lambda: self.now)
         short = Weibo(WeiboSettings(weibo_url=self.weibo.url, weibo_token=token, **KNOWN), http())
         channels = {"articles": [articles], "weibo": [short]}
-        return self.sender(channels, {posts.KIND: Bulletins(self.database, BASE)})
+        return self.sender(channels, {cross_posts.KIND: Bulletins(self.database, BASE)})
 
     def publish(self, *sites: str, **changed: Any) -> str:
         bulletin: str = self.office.write(post_to=list(sites), **changed)
@@ -108,7 +108,7 @@ class Press(post_office.Office):
 
     def act_on(self, bulletin: str, post: str, action: str) -> None:
         with self.database.transaction() as session:
-            posts.act(session, commands.lock(session, self.office.author, bulletin), post, action)
+            cross_posts.act(session, commands.lock(session, self.office.author, bulletin), post, action)
 
     def close(self) -> None:
         super().close()
@@ -348,7 +348,7 @@ def test_what_was_withdrawn_before_that_is_not_published(press: Press, steps: in
 def test_a_site_that_was_switched_off_says_so(press: Press) -> None:
     bulletin = press.publish("weibo")
     channels: dict[str, list[Any]] = {"articles": [], "weibo": []}
-    press.send(press.sender(channels, {posts.KIND: Bulletins(press.database, BASE)}))
+    press.send(press.sender(channels, {cross_posts.KIND: Bulletins(press.database, BASE)}))
     assert (press.post(bulletin)["status"], press.post(bulletin)["reason"]) == ("failed", "off")
 
 
@@ -356,5 +356,5 @@ def test_publishing_twice_posts_once(press: Press) -> None:
     bulletin = press.publish("weibo")
     with press.database.transaction() as session:
         standing = commands.lock(session, press.office.author, bulletin)
-        posts.add(session, standing)
+        cross_posts.add(session, standing)
     assert press.post(bulletin)["status"] == "posting"

@@ -19,8 +19,8 @@ from contracts.errors import (
     NotPermitted,
 )
 from contracts.events import ItemChanged
-from services.notify.bulletins import commands, indexing, queries
-from services.notify.bulletins.public import Wanted
+from services.notify.bulletins import commands, queries, search_index
+from services.notify.bulletins.public_search import Wanted
 from tests.support.notify.bulletins import NAMES, NOW, office, officer
 
 __all__ = ("office",)
@@ -292,15 +292,15 @@ def test_entries_about_changed_items_are_found_by_their_words_in_every_language(
     def names_of(code):
         return names if code == item else {}
 
-    indexing.index_changes(office.database, names_of)
+    search_index.index_changes(office.database, names_of)
     for q in ("ferry PASS", "渡轮通行证", "渡輪通行證", "有变化 渡轮", "辦事指南 渡輪"):
         assert set(office.listed(q=q)) == entries, q
     assert len(office.listed(q="渡轮 收费")) == 1
     assert office.listed(q=nameless) == [other]
     # the words are kept while the API is away
-    indexing.index_changes(office.database, lambda _: {})
+    search_index.index_changes(office.database, lambda _: {})
     assert set(office.listed(q="ferry")) == entries
     names |= {"en": "Boat pass"}
-    indexing.index_changes(office.database, names_of)
+    search_index.index_changes(office.database, names_of)
     assert office.listed(q="ferry") == []
     assert set(office.listed(q="boat")) == entries

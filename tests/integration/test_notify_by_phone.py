@@ -16,9 +16,9 @@ from onehall.local.fakes import sms_provider
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import NEWS_CHANNELS
+from services.notify.rendering import Standing
 from services.notify.sender.claims import Claim
-from services.notify.sender.contents import News
-from services.notify.wording import Standing
+from services.notify.sender.content_lookup import News
 from tests.post_office import Directory, MailServer, Office
 from tests.text_messages import Sms
 

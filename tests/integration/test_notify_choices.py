@@ -18,16 +18,16 @@ from sqlalchemy import text
 from chassis.db import scheduled_events
 from chassis.db.database import Database
 from contracts.errors import InvalidInput, NotFound
-from services.notify import store, tracking
+from services.notify import delivery_tracking, store
 from services.notify.bounces import store as bounces
-from services.notify.bounces.reports import Report
-from services.notify.choices import commands as choices
-from services.notify.choices import digests
-from services.notify.choices.topics import ACTION, DIGEST, GATHERED, OPTIONAL, TOPIC_OF_EVENT, TOPICS
+from services.notify.bounces.dsn_parser import Report
 from services.notify.deliveries import NEWS
 from services.notify.domain import DEFAULT_CHANNELS, NEWS_CHANNELS
+from services.notify.preferences import commands as choices
+from services.notify.preferences import digests
+from services.notify.preferences.topics import ACTION, DIGEST, GATHERED, OPTIONAL, TOPIC_OF_EVENT, TOPICS
 from services.notify.sender import store as deliveries
-from services.notify.sender.contents import News
+from services.notify.sender.content_lookup import News
 from services.notify.sender.digests import Digests
 from tests.post_office import MOST, Directory, MailServer, Office, text_of
 from tests.processes import SLOW
@@ -334,7 +334,10 @@ def test_a_digest_that_is_tried_again_lists_the_same(hall: Hall, wang: str) -> N
 
 def _sent_about(hall: Hall, number: str, subject: str) -> list[dict[str, Any]]:
     with hall.database.transaction() as session:
-        return [tracking._view(row) for row in tracking.find(session, tracking.Wanted(number, subject))]
+        return [
+            delivery_tracking._view(row)
+            for row in delivery_tracking.find(session, delivery_tracking.Wanted(number, subject))
+        ]
 
 
 def now_quiet() -> dict[str, str]:

@@ -22,14 +22,14 @@ from contracts.envelope import Envelope
 from contracts.events import CodeIssued, SecurityChanged
 from onehall.local.fakes import sms_provider
 from services.notify import commands, store
-from services.notify.api import ApiUnavailable
-from services.notify.choices import commands as choices
-from services.notify.codes import Asked, Code, CodeClient, Taken
+from services.notify.api_client import ApiUnavailable
 from services.notify.deliveries import NEWS
 from services.notify.locales import LOCALES
-from services.notify.notices import NoticeClient
-from services.notify.sender.contents import Codes, News, Notices
-from services.notify.sender.sending import DeliverySender
+from services.notify.otp_client import Asked, Code, CodeClient, Taken
+from services.notify.preferences import commands as choices
+from services.notify.security_notice_client import NoticeClient
+from services.notify.sender.content_lookup import Codes, News, Notices
+from services.notify.sender.worker import DeliverySender
 from tests.post_office import Directory, MailServer, Office, choose_sms, text_of
 from tests.text_messages import Sms
 

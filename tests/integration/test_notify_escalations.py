@@ -16,16 +16,16 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Published
 from contracts.envelope import Envelope
 from contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
 from services.notify import queries, store
-from services.notify.choices import commands as choices
-from services.notify.choices.topics import WORK_DIGEST
 from services.notify.deliveries import NEWS
-from services.notify.directory import DirectoryUnavailable
+from services.notify.directory_client import DirectoryUnavailable
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.escalations import commands, digests
 from services.notify.escalations.digests import Mornings
+from services.notify.preferences import commands as choices
+from services.notify.preferences.topics import WORK_DIGEST
+from services.notify.rendering import Standing
 from services.notify.sender import store as deliveries
-from services.notify.sender.contents import ForStaff, News, NotWanted
-from services.notify.wording import Standing
+from services.notify.sender.content_lookup import ForStaff, News, NotWanted
 from tests.post_office import Directory, MailServer, Office, text_of
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)

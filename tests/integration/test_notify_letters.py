@@ -14,16 +14,16 @@ from chassis.db.database import Database
 from chassis.domain.working_days import LOCAL, WEEKDAYS
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
-from services.notify import store, tracking
+from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
-from services.notify.choices import commands as choices
 from services.notify.deliveries import NEWS
-from services.notify.directory import Contact
+from services.notify.directory_client import Contact
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.letters import commands as letters
 from services.notify.letters import queries
-from services.notify.sender.contents import News
-from services.notify.wording import Standing
+from services.notify.preferences import commands as choices
+from services.notify.rendering import Standing
+from services.notify.sender.content_lookup import News
 from tests.post_office import Directory, MailServer, Office
 from tests.support.checks.query_cost import require_same_cost
 
@@ -84,7 +84,7 @@ class Room(Office):
 
     def letters(self) -> dict[str, Any]:
         with self.database.transaction() as session:
-            found = tracking.find(session, tracking.Wanted())
+            found = delivery_tracking.find(session, delivery_tracking.Wanted())
         return {row.number: (row.status, row.last_error) for row in found if row.channel == "letter"}
 
     def listed(self, actor: Actor = OFFICER) -> list[str]:
@@ -267,7 +267,7 @@ def test_citizens_and_staff_see_what_became_of_it(room):
 
     def seen() -> dict[str, Any]:
         with room.database.transaction() as session:
-            items = tracking.list_of_case(session, OPERATOR, number, None)["items"]
+            items = delivery_tracking.list_of_case(session, OPERATOR, number, None)["items"]
         return next(each for each in items if each["channel"] == "letter")
 
     assert (seen()["status"], seen()["reason"], seen()["next_try"]) == ("waiting", "printing", None)

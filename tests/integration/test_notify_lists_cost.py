@@ -9,14 +9,14 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.progress import queries as progress
-from services.identity.endpoints import commands as endpoints
-from services.notify import tracking
+from services.identity.push_endpoints import commands as endpoints
+from services.notify import delivery_tracking
 from services.notify.bulletins import queries as bulletins
-from services.notify.bulletins.public import Wanted
-from services.notify.texts import commands as texts
-from services.notify.wording import LOCALES
+from services.notify.bulletins.public_search import Wanted
+from services.notify.custom_templates import commands as texts
+from services.notify.rendering import LOCALES
 from tests.support.checks.query_cost import require_same_cost
 from tests.support.notify.bulletins import Office
 from tests.transactions import opened
@@ -62,7 +62,7 @@ def test_messages_that_were_given_up(notify_database):
 
     def read():
         with notify_database.transaction() as session:
-            return tracking.list_given_up(session, OPERATOR)["items"]
+            return delivery_tracking.list_given_up(session, OPERATOR)["items"]
 
     require_same_cost(notify_database, add, read)
 

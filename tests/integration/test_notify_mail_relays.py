@@ -14,8 +14,8 @@ from chassis.observability import dependency_health
 from services.notify import store
 from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL
-from services.notify.sender.contents import News
-from services.notify.sender.route import MOST_INTERRUPTED, MOST_REFUSED
+from services.notify.sender.content_lookup import News
+from services.notify.sender.provider_failover import MOST_INTERRUPTED, MOST_REFUSED
 from tests.post_office import Directory, MailServer, Office
 
 

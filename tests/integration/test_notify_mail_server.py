@@ -21,7 +21,7 @@ from pydantic import SecretStr, ValidationError
 
 from services.notify.channels.base import Away, Message
 from services.notify.channels.mail import Mail, MailSettings
-from services.notify.wording import Text
+from services.notify.rendering import Text
 from tests.smtp import Controller
 
 AT = dt.datetime(2026, 3, 4, tzinfo=dt.UTC)

@@ -32,7 +32,7 @@ from contracts.events import (
     RatingInvited,
 )
 from services.notify import commands, queries, store
-from services.notify.choices import commands as choices
+from services.notify.preferences import commands as choices
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 

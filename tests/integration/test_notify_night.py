@@ -11,14 +11,14 @@ from email.message import EmailMessage
 import pytest
 
 from chassis.db.database import Database
-from services.notify import queries, store, tracking
+from services.notify import delivery_tracking, queries, store
 from services.notify.deliveries import NEWS
 from services.notify.domain import DEFAULT_CHANNELS
+from services.notify.rendering import events, shipped
 from services.notify.sender import store as deliveries
-from services.notify.sender.contents import News
-from services.notify.sender.hours import Night
-from services.notify.sender.sending import DeliverySender
-from services.notify.wording import events, shipped
+from services.notify.sender.content_lookup import News
+from services.notify.sender.night_hours import Night
+from services.notify.sender.worker import DeliverySender
 from tests.post_office import Directory, MailServer, Office, text_of
 
 
@@ -86,7 +86,9 @@ def test_a_lapse_at_midnight_is_told_in_the_morning(city: City, wang: str) -> No
         assert deliveries.count_pending(session) == (0, 0)
         (mail,) = (
             row
-            for row in map(tracking._view, tracking.find(session, tracking.Wanted("N-1", wang)))
+            for row in map(
+                delivery_tracking._view, delivery_tracking.find(session, delivery_tracking.Wanted("N-1", wang))
+            )
             if row["channel"] == "mail"
         )
     assert (mail["status"], mail["reason"], mail["attempts"]) == ("waiting", "night", 0)

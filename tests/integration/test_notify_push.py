@@ -15,16 +15,16 @@ from sqlalchemy import text
 
 from chassis.webhooks.ssrf_guard import parse_networks
 from services.notify import store
-from services.notify.api import ApiUnavailable
-from services.notify.channels.push import Push
-from services.notify.channels.push_request import public_key_of
-from services.notify.choices import commands as choices
+from services.notify.api_client import ApiUnavailable
+from services.notify.channels.web_push import Push
+from services.notify.channels.web_push_request import public_key_of
 from services.notify.deliveries import NEWS
-from services.notify.directory import Contact
+from services.notify.delivery_tracking import Wanted, find
+from services.notify.directory_client import Contact
 from services.notify.domain import NEWS_CHANNELS
-from services.notify.sender.contents import News
-from services.notify.sender.route import MOST_INTERRUPTED
-from services.notify.tracking import Wanted, find
+from services.notify.preferences import commands as choices
+from services.notify.sender.content_lookup import News
+from services.notify.sender.provider_failover import MOST_INTERRUPTED
 from tests.endpoints import Answer
 from tests.post_office import Directory, MailServer, Office
 from tests.push_service import Browser, PushService, encoded, new_browser

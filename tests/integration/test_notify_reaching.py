@@ -13,17 +13,17 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
-from services.notify import reached, receipts, store, tracking
-from services.notify.api import ApiUnavailable
+from services.notify import delivery_receipts, delivery_tracking, reach_reports, store
+from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import Away, Receipt, TextRefused
-from services.notify.choices import commands as choices
-from services.notify.choices.topics import TOPICS
 from services.notify.deliveries import FAILED
 from services.notify.domain import LETTER, MAIL, NEWS_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
+from services.notify.preferences import commands as choices
+from services.notify.preferences.topics import TOPICS
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Claim, Outcome
-from services.notify.sender.sending import Attempt
+from services.notify.sender.worker import Attempt
 from tests.processes import SLOW, wait_until
 from tests.town import ASKED, HAPPENED, OFFICER, REFUSED, REOPENED, Town
 
@@ -151,7 +151,7 @@ def test_the_news_of_a_digest_that_comes_back_goes_by_the_next_channel(town):
     town.let_digests_come()
     with town.database.transaction() as session:
         mail = session.execute(text("SELECT CAST(id AS text) FROM deliveries WHERE channel = 'digest-mail'")).scalar()
-        receipts.settle(session, [Receipt(mail, MAIL, "5.1.1")])
+        delivery_receipts.settle(session, [Receipt(mail, MAIL, "5.1.1")])
     town.look()
     assert town.heard(wang) == [(MAIL, "digest"), (SMS, HAPPENED)]
 
@@ -176,7 +176,7 @@ def fail(town: Town, session: Session, claim: Claim) -> None:
 
 
 def come_back(town: Town, session: Session, claim: Claim) -> None:
-    receipts.settle(session, [Receipt(claim.id, claim.channel, "5.1.1")])
+    delivery_receipts.settle(session, [Receipt(claim.id, claim.channel, "5.1.1")])
 
 
 @pytest.mark.parametrize("ways", [(fail, fail), (fail, come_back), (come_back, fail)])
@@ -255,8 +255,8 @@ def test_a_refused_digest_is_sent_again_only_for_news_that_has_reached_nobody(to
 
     def retry_all():
         with town.database.transaction() as session:
-            failed = tracking.find(session, tracking.Wanted(failed=True, untold=True))
-            return tracking.retry(session, [row.id for row in failed if row.event == "digest"])
+            failed = delivery_tracking.find(session, delivery_tracking.Wanted(failed=True, untold=True))
+            return delivery_tracking.retry(session, [row.id for row in failed if row.event == "digest"])
 
     town.tell(wang, "case.resumed", town.tell(wang, HAPPENED))
     town.let_digests_come()
@@ -294,7 +294,7 @@ def ask(town: Town, person: str, event: str = ASKED, number: str = "") -> str:
 
 def reports(town: Town) -> dict[str, str]:
     found: dict[str, str] = {}
-    reached.report_changes(town.database, found.update)
+    reach_reports.report_changes(town.database, found.update)
     return found
 
 
@@ -306,7 +306,7 @@ def test_cases_learns_once_whether_a_request_has_reached_anybody(town):
     def fail_to_report(results):
         raise ApiUnavailable("down")
 
-    reached.report_changes(town.database, fail_to_report)
+    reach_reports.report_changes(town.database, fail_to_report)
     assert reports(town) == {told: "reached", nobody: "unreached", by_letter: "pending"}
     assert reports(town) == {}
     town.pass_hours(25)
@@ -392,7 +392,7 @@ def test_an_approval_that_comes_back_after_it_was_revoked_is_not_told_again(town
     town.tell(wang, "case.result-revoked", number, "closed", "approved")
     with town.database.transaction() as session:
         mails = text("SELECT CAST(id AS text) FROM deliveries WHERE event = 'case.approved'")
-        receipts.settle(session, [Receipt(session.execute(mails).scalar(), MAIL, "5.1.1")])
+        delivery_receipts.settle(session, [Receipt(session.execute(mails).scalar(), MAIL, "5.1.1")])
     town.look()
     assert town.heard(wang) == [(MAIL, "case.approved"), (MAIL, "case.result-revoked")]
 

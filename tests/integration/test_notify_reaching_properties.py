@@ -14,9 +14,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from services.notify.channels.base import Away
-from services.notify.choices.topics import ACTION, topic_of
 from services.notify.domain import LETTER, MAIL, SMS
 from services.notify.letters import commands as letters
+from services.notify.preferences.topics import ACTION, topic_of
 from tests.town import ASKED, OFFICER, REFUSED, REOPENED, Town
 
 WAYS = (MAIL, SMS, LETTER)

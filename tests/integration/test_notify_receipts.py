@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from services.notify import receipts, store
+from services.notify import delivery_receipts, store
 from services.notify.channels.base import Receipt
 from services.notify.deliveries import PENDING, SENT
 from services.notify.domain import DEFAULT_CHANNELS
@@ -53,11 +53,11 @@ class Sent:
 
     def report(self, *reports: Receipt) -> int:
         with self.database.transaction() as session:
-            return len(receipts.settle(session, reports))
+            return len(delivery_receipts.settle(session, reports))
 
     def early(self, *reports: Receipt) -> set[str]:
         with self.database.transaction() as session:
-            return receipts.find_early(session, reports)
+            return delivery_receipts.find_early(session, reports)
 
     def states(self, claim: Claim) -> dict[str, tuple[str, str | None]]:
         """Return the status and the error of each message about the same event, by its channel."""

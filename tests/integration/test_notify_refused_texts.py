@@ -16,17 +16,17 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from contracts.actors import Actor
-from services.notify import store, tracking
-from services.notify.directory import Contact
+from services.notify import delivery_tracking, store
+from services.notify.custom_templates import store as texts
+from services.notify.custom_templates.cache import FRESH_SECONDS, LiveTexts
+from services.notify.custom_templates.store import Text
+from services.notify.directory_client import Contact
 from services.notify.domain import MAIL
 from services.notify.locales import LOCALES
-from services.notify.sender import refused_texts
-from services.notify.sender.contents import Codes, News
-from services.notify.sender.refused_texts import REST_SECONDS, TRYING_SECONDS
-from services.notify.sender.sending import DeliverySender
-from services.notify.texts import store as texts
-from services.notify.texts.live import FRESH_SECONDS, LiveTexts
-from services.notify.texts.store import Text
+from services.notify.sender import rejected_templates
+from services.notify.sender.content_lookup import Codes, News
+from services.notify.sender.rejected_templates import REST_SECONDS, TRYING_SECONDS
+from services.notify.sender.worker import DeliverySender
 from tests.aliyun_sms import TEMPLATES, AliyunServer
 from tests.code_office import CodeOffice
 from tests.post_office import Directory, MailServer, choose_sms
@@ -90,7 +90,7 @@ class Post(CodeOffice):
     def told(self) -> list[tuple[str, str, str, str]]:
         """Return the refused texts that an operator sees. Each is a tuple: provider, text, event and reason."""
         with self.database.transaction() as session:
-            seen = tracking.list_given_up(session, OPERATOR)
+            seen = delivery_tracking.list_given_up(session, OPERATOR)
         assert seen["items"] == [], "operators are told of the text, not of each message"
         return [(each["provider"], each["text"], each["event"], each["reason"]) for each in seen["texts"]]
 
@@ -247,4 +247,4 @@ def test_a_text_that_nobody_tries_any_more_is_forgotten(post, aliyun):
     post.send(post.by(aliyun.provider()))
     post.run("UPDATE refused_texts SET refused_at = refused_at - interval '1 hour'")
     with post.database.transaction() as session:
-        assert refused_texts.list_refused(session) == []
+        assert rejected_templates.list_refused(session) == []

@@ -12,8 +12,8 @@ import pytest
 from pydantic import ValidationError
 
 from services.notify.channels.base import Deferred, Message, Refused
-from services.notify.channels.robots import Robots, RobotSettings
-from services.notify.wording import Text
+from services.notify.channels.chat_bots import Robots, RobotSettings
+from services.notify.rendering import Text
 from tests.json_server import JsonServer
 from tests.processes import SLOW
 

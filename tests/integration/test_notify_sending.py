@@ -17,15 +17,15 @@ from chassis.db.database import Database, Session
 from contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused, Unanswered
-from services.notify.choices import commands as choices
 from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL
+from services.notify.preferences import commands as choices
+from services.notify.rendering import Standing
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Outcome
-from services.notify.sender.contents import News
-from services.notify.sender.route import MOST_INTERRUPTED
-from services.notify.sender.sending import MOST_EACH, DeliverySender
-from services.notify.wording import Standing
+from services.notify.sender.content_lookup import News
+from services.notify.sender.provider_failover import MOST_INTERRUPTED
+from services.notify.sender.worker import MOST_EACH, DeliverySender
 from tests.code_office import CodeOffice
 from tests.post_office import Directory, MailServer, Office, text_of
 

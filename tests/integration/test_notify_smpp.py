@@ -25,9 +25,9 @@ from services.notify.channels.base import Away, Interrupted, Message, Receipt, R
 from services.notify.channels.smpp import Smpp
 from services.notify.deliveries import NEWS
 from services.notify.domain import DEFAULT_CHANNELS
-from services.notify.sender.contents import News
-from services.notify.sender.receiving import Receiving
-from services.notify.wording import Text
+from services.notify.rendering import Text
+from services.notify.sender.content_lookup import News
+from services.notify.sender.receipt_listener import Receiving
 from tests.post_office import Directory, Office, choose_sms
 from tests.processes import SLOW
 from tests.smsc import PARTS, Smsc
@@ -385,7 +385,7 @@ def test_receipts_with_decimal_ids_find_their_messages_and_no_others(post, smsc)
 
 
 def test_a_receipt_that_overtakes_the_sender_is_saved_a_moment_later(post, smsc, monkeypatch):
-    monkeypatch.setattr("services.notify.sender.receiving._EARLY_SECONDS", (0.01,) * 500)
+    monkeypatch.setattr("services.notify.sender.receipt_listener._EARLY_SECONDS", (0.01,) * 500)
     post.tell("wang")
     post.run("UPDATE deliveries SET locked_until = now() + interval '1 minute'")
     post.receiving.take(Receipt(None, "smpp", None, "m-1"))
@@ -412,7 +412,7 @@ class Restarting:
 
 
 def test_a_receipt_waits_for_the_database(post, smsc, monkeypatch):
-    monkeypatch.setattr("services.notify.sender.receiving._DATABASE_SECONDS", 0)
+    monkeypatch.setattr("services.notify.sender.receipt_listener._DATABASE_SECONDS", 0)
     monkeypatch.setattr(post.receiving, "_database", Restarting(post.database))
     post.tell("wang")
     post.send(post.replica)

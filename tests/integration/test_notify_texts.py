@@ -11,13 +11,13 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.notify import store as messages
-from services.notify.choices.topics import GATHERED
+from services.notify.custom_templates import commands
+from services.notify.custom_templates.cache import LiveTexts
 from services.notify.deliveries import NEWS
 from services.notify.domain import INBOX, MAIL
-from services.notify.sender.contents import News, Trials
-from services.notify.texts import commands
-from services.notify.texts.live import LiveTexts
-from services.notify.wording import LOCALES, shipped
+from services.notify.preferences.topics import GATHERED
+from services.notify.rendering import LOCALES, shipped
+from services.notify.sender.content_lookup import News, Trials
 from tests.post_office import Directory, MailServer, Office
 from tests.statements import counting
 

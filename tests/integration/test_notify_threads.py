@@ -12,7 +12,7 @@ from chassis.db.database import Database
 from contracts import security
 from contracts.envelope import Envelope
 from contracts.events import CaseAccepted, CaseApproved, CaseSubmitted, CorrectionRequested
-from services.notify import commands, store, threads
+from services.notify import commands, inbox_threads, store
 from services.notify.domain import INBOX
 from tests.statements import counting
 
@@ -45,13 +45,13 @@ class Inbox:
 
     def open(self, cursor: str | None = None, limit: int = 20) -> dict[str, Any]:
         with self.database.transaction() as session:
-            page = threads.open_inbox(session, self.owner, cursor, limit)
-        return threads.present_threads(page, lambda item: NAMES, "https://hall.example")
+            page = inbox_threads.open_inbox(session, self.owner, cursor, limit)
+        return inbox_threads.present_threads(page, lambda item: NAMES, "https://hall.example")
 
     @property
     def unread(self) -> int:
         with self.database.transaction() as session:
-            return threads.count_unread(session, self.owner)
+            return inbox_threads.count_unread(session, self.owner)
 
 
 @pytest.fixture
@@ -127,9 +127,9 @@ def test_who_does_not_want_to_open_later_pages_marks_all_as_read(inbox: Inbox) -
         inbox.tell("case.submitted", f"N-{number}", "elderly-card")
     assert inbox.open(limit=1)["unread"] == 2
     with inbox.database.transaction() as session:
-        threads.mark_all_read(session, f"another-{inbox.owner}")
-        assert threads.count_unread(session, inbox.owner) == 2
-        threads.mark_all_read(session, inbox.owner)
+        inbox_threads.mark_all_read(session, f"another-{inbox.owner}")
+        assert inbox_threads.count_unread(session, inbox.owner) == 2
+        inbox_threads.mark_all_read(session, inbox.owner)
     assert inbox.unread == 0
 
 
@@ -156,7 +156,7 @@ def test_many_threads_take_one_statement(inbox: Inbox) -> None:
 
 def test_what_lies_long_ago_is_left_out_of_a_thread(inbox: Inbox) -> None:
     about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
-    for _ in range(threads.MOST_OLDER + 5):
+    for _ in range(inbox_threads.MOST_OLDER + 5):
         inbox.hear(CaseApproved("N-1", *about))
     [thread] = inbox.open()["items"]
-    assert len(thread["messages"]) == threads.MOST_OLDER + 1
+    assert len(thread["messages"]) == inbox_threads.MOST_OLDER + 1

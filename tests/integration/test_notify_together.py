@@ -14,14 +14,14 @@ import pytest
 from chassis.db.database import Database
 from chassis.db.postgres import listen
 from services.notify import store
-from services.notify.codes import Code
 from services.notify.deliveries import NEWS
-from services.notify.directory import Contact
+from services.notify.directory_client import Contact
 from services.notify.domain import MAIL
+from services.notify.otp_client import Code
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Claim
-from services.notify.sender.contents import Codes, News
-from services.notify.sender.sending import DeliverySender
+from services.notify.sender.content_lookup import Codes, News
+from services.notify.sender.worker import DeliverySender
 from tests.code_office import Book
 from tests.post_office import Directory, MailServer, Office
 from tests.processes import SLOW, wait_until

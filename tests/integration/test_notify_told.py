@@ -15,10 +15,10 @@ from chassis.migrate import migrate
 from contracts.actors import Actor
 from onehall.local import database as local
 from onehall.local.platform import Platform
-from services.notify import queries, store, told
+from services.notify import queries, store, template_versions
+from services.notify.custom_templates import commands as texts
 from services.notify.domain import INBOX
 from services.notify.locales import LOCALES
-from services.notify.texts import commands as texts
 from tests.released.stored import restore
 from tests.statements import counting
 from tests.support.repository import ROOT
@@ -64,17 +64,20 @@ def inbox(notify_database: Database) -> Iterator[Inbox]:
 
 def release(monkeypatch: pytest.MonkeyPatch, database: Database, event: str, subject: str) -> None:
     """Let a new release begin, in which the messages about this event have another text."""
-    before = told.in_use()
+    before = template_versions.in_use()
     said = {locale: {"subject": subject, "body": "Please come to the hall."} for locale in LOCALES}
-    after: Mapping[str, told.Wording] = {**before, event: told.Wording(told.version_of(said), said)}
-    monkeypatch.setattr(told, "in_use", lambda: after)
+    after: Mapping[str, template_versions.Wording] = {
+        **before,
+        event: template_versions.Wording(template_versions.version_of(said), said),
+    }
+    monkeypatch.setattr(template_versions, "in_use", lambda: after)
     with database.transaction() as session:
-        told.keep(session)
+        template_versions.keep(session)
 
 
 def test_an_upgrade_changes_no_message_that_was_told(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     with inbox.database.transaction() as session:
-        told.keep(session)
+        template_versions.keep(session)
     inbox.tell()
     (before,) = inbox.read()
     for number in (1, 2):
@@ -86,7 +89,7 @@ def test_an_upgrade_changes_no_message_that_was_told(inbox: Inbox, monkeypatch: 
 
 def test_a_notice_of_security_stays_too(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     with inbox.database.transaction() as session:
-        told.keep(session)
+        template_versions.keep(session)
         notice = store.Notice(str(uuid.uuid4()), "account.security-changed", inbox.owner, datetime.now(UTC))
         store.add_notice(session, notice, "totp-added", "A-1", [])
     before = inbox.read()
@@ -122,8 +125,8 @@ def test_what_operators_have_changed_since_is_read_in_new_messages_only(inbox: I
 
 def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     inbox.tell()
-    said = {event: wording for event, wording in told.in_use().items() if event != "case.limit-moved"}
-    monkeypatch.setattr(told, "in_use", lambda: said)
+    said = {event: wording for event, wording in template_versions.in_use().items() if event != "case.limit-moved"}
+    monkeypatch.setattr(template_versions, "in_use", lambda: said)
     inbox.tell("case.limit-moved")
     assert [each["event"] for each in inbox.read()] == [EVENT]
 

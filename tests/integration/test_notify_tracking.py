@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import NotPermitted
 from contracts.events import CaseSubmitted, RatingInvited, RectificationAnswered
-from services.notify import commands, receipts, store, tracking
+from services.notify import commands, delivery_receipts, delivery_tracking, store
 from services.notify.channels.base import Receipt
 from services.notify.domain import MAIL
 from services.notify.sender import store as deliveries
@@ -36,7 +36,7 @@ class Told:
 
     def list(self, actor, case=None):
         with self.database.transaction() as session:
-            found = tracking.list_of_case(session, actor, self.number, case)
+            found = delivery_tracking.list_of_case(session, actor, self.number, case)
         return {each["channel"]: each for each in found["items"]}
 
     def end(self, status, error=None, next_attempt_at=None):
@@ -84,7 +84,9 @@ def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(told):
         seen = {
             actor.act: {
                 each["event"]
-                for each in tracking.list_of_case(session, actor, told.number, {"number": told.number})["items"]
+                for each in delivery_tracking.list_of_case(session, actor, told.number, {"number": told.number})[
+                    "items"
+                ]
             }
             for actor in (told.wang, replace(told.wang, act="agent"))
         }
@@ -127,7 +129,7 @@ def test_a_message_counts_as_given_up_until_it_is_sent(told):
 
     def given_up():
         with told.database.transaction() as session:
-            return tracking.count_given_up(session)
+            return delivery_tracking.count_given_up(session)
 
     before = given_up()
     with told.database.transaction() as session:
@@ -138,8 +140,8 @@ def test_a_message_counts_as_given_up_until_it_is_sent(told):
     told.end("failed", "refused 550")
     assert given_up() == before + 1, "it was given up now, however long it had waited"
     with told.database.transaction() as session:
-        (mail,) = tracking.find(session, tracking.Wanted(told.number, failed=True))
-        tracking.retry(session, [mail.id])
+        (mail,) = delivery_tracking.find(session, delivery_tracking.Wanted(told.number, failed=True))
+        delivery_tracking.retry(session, [mail.id])
     told.end("sent")
     assert given_up() == before
 
@@ -147,7 +149,7 @@ def test_a_message_counts_as_given_up_until_it_is_sent(told):
 def test_nobody_is_told_twice_who_was_told_on_another_channel(told, onehall):
     told.end("failed", "refused 550")
     with told.database.transaction() as session:
-        (failed,) = tracking.find(session, tracking.Wanted(told.number, failed=True))
+        (failed,) = delivery_tracking.find(session, delivery_tracking.Wanted(told.number, failed=True))
         session.execute(
             text(
                 "INSERT INTO deliveries (id, event_id, event, recipient, number, channel, status, sent_at)"
@@ -156,7 +158,7 @@ def test_nobody_is_told_twice_who_was_told_on_another_channel(told, onehall):
             ),
             {"id": failed.id},
         )
-        assert failed.id not in {each["id"] for each in tracking.list_given_up(session, OPERATOR)["items"]}
+        assert failed.id not in {each["id"] for each in delivery_tracking.list_given_up(session, OPERATOR)["items"]}
     onehall("retry", "--all")
     assert told.list(OPERATOR)["mail"]["status"] == "failed"
     assert failed.id in onehall("list", "--failed")[1], "an operator still sees the fault"
@@ -173,7 +175,7 @@ def test_who_is_looked_at_on_the_command_line_finds_it_in_the_access_log(told, o
     assert onehall("list", "--case", told.number)[0] == 0
     assert looks() == [], "a list by case does not say to whom the messages went"
     with told.database.transaction() as session:
-        sent = str(next(row.id for row in tracking.find(session, tracking.Wanted(told.number))))
+        sent = str(next(row.id for row in delivery_tracking.find(session, delivery_tracking.Wanted(told.number))))
     assert onehall(*(["list", "--account", told.wang.subject] if command == "list" else ["show", sent]))[0] == 0
     assert looks() == [("deliveries", "operator", "command-line", "administration")]
 
@@ -208,7 +210,9 @@ def test_operators_see_what_was_given_up_and_send_it_again(told):
     def given_up(actor=OPERATOR):
         with told.database.transaction() as session:
             return [
-                each["id"] for each in tracking.list_given_up(session, actor)["items"] if each["number"] == told.number
+                each["id"]
+                for each in delivery_tracking.list_given_up(session, actor)["items"]
+                if each["number"] == told.number
             ]
 
     (lost,) = given_up()
@@ -216,7 +220,7 @@ def test_operators_see_what_was_given_up_and_send_it_again(told):
         with pytest.raises(NotPermitted):
             given_up(actor)
     with told.database.transaction() as session:
-        assert tracking.retry_given_up(session, OPERATOR, [lost, "nonsense"]) == 1
+        assert delivery_tracking.retry_given_up(session, OPERATOR, [lost, "nonsense"]) == 1
     assert given_up() == []
 
 
@@ -227,9 +231,9 @@ def test_deliveries_are_kept_for_as_long_as_the_setting_says(told):
             text("UPDATE deliveries SET created_at = now() - interval '40 days' WHERE number = :number"),
             {"number": told.number},
         )
-    tracking.prune(told.database, 41)
+    delivery_tracking.prune(told.database, 41)
     assert set(told.list(OPERATOR)) == {"inbox", "mail"}
-    tracking.prune(told.database, 39)
+    delivery_tracking.prune(told.database, 39)
     assert set(told.list(OPERATOR)) == {"inbox"}
 
 
@@ -246,7 +250,7 @@ def test_what_has_arrived_is_told_apart_from_what_was_only_sent(told, onehall):
     with told.database.transaction() as session:
         named = update(store.deliveries).where(store.deliveries.c.number == told.number).values(provider="mail")
         session.execute(named)
-        receipts.settle(session, [Receipt(told.list(OPERATOR)["mail"]["id"], "mail")])
+        delivery_receipts.settle(session, [Receipt(told.list(OPERATOR)["mail"]["id"], "mail")])
     assert status() == ("delivered", "delivered")
 
 

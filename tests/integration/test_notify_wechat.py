@@ -9,7 +9,7 @@ import pytest
 from services.notify.channels.base import Away, Deferred, Message, Refused, TextRefused
 from services.notify.channels.wechat import Wechat, WechatSettings
 from services.notify.channels.wechat_account import WechatAccount
-from services.notify.wording import Text
+from services.notify.rendering import Text
 from tests.processes import SLOW
 from tests.wechat import WANG, Account
 

@@ -14,8 +14,8 @@ from sqlalchemy import text
 from chassis.config.settings_fingerprints import KEY, fingerprints
 from chassis.db import startup_log
 from chassis.relay.settings import RelaySettings
-from services.identity.limits import store
-from services.identity.limits.domain import SIGN_IN_ACCOUNT
+from services.identity.rate_limits import store
+from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT
 from tests.command_line import call_command
 from tests.integration.identity_driver import COOKIE_KEY, mail_of
 from tests.read_only import new_sessions_read_only

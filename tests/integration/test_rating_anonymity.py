@@ -18,8 +18,8 @@ from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
 from services.rating import queries
-from services.rating.encounters import answers, closings
-from services.rating.rectifications import asking_again
+from services.rating.encounters import anonymous_replies, closed_cases
+from services.rating.rectifications import anonymous_follow_up
 from services.rating.rectifications import commands as rectifications
 from tests.encounters import MORNING, Case
 from tests.nights import NIGHT, pass_night, serve
@@ -97,11 +97,11 @@ class City:
         """Send the notices that ask people again whether they are satisfied now. Return the accounts that get one."""
 
         def tell(session, due):
-            asking_again.tell(rating_transaction(session, now=now), due)
+            anonymous_follow_up.tell(rating_transaction(session, now=now), due)
 
         with self.database.transaction() as session:
             last = session.execute(text("SELECT coalesce(max(id), 0) FROM outbox")).scalar_one()
-        scheduled_events.run_due(self.database, "rating", asking_again.ASK, tell, now)
+        scheduled_events.run_due(self.database, "rating", anonymous_follow_up.ASK, tell, now)
         with self.database.transaction() as session:
             found = "SELECT CAST(body AS jsonb) -> 'data' ->> 'account' FROM outbox WHERE id > :last"
             return list(session.execute(text(found), {"last": last}).scalars())
@@ -227,11 +227,11 @@ def test_what_is_held_back_names_nobody_and_no_department(rating_database):
     city.sleep(rpc_secret=SecretStr("another secret"))
     assert city.ratings() == []
     with city.database.transaction() as session:
-        assert answers.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
+        assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
     city.sleep()
     assert [rating.comment for rating in city.ratings()] == [words]
     with city.database.transaction() as session:
-        assert answers.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
+        assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
 
 
 def test_what_waits_in_one_department_hides_nobody_in_another(rating_database):
@@ -337,7 +337,7 @@ def test_no_event_tells_of_it_nor_of_its_answer(city):
     city.settle()
     assert events() == before
     with city.database.transaction() as session:
-        answer = answers.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
+        answer = anonymous_replies.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
     assert answer["answers"] == ["We are sorry.", "There is a second window now."]
     assert answer["actions"] == ["satisfied", "dissatisfied"]
 
@@ -389,7 +389,7 @@ def test_who_has_rated_is_reminded_like_who_has_not(city):
     rater, other = city.cases[:2]
     city.rate(rater)
     with city.database.transaction() as session:
-        planned = session.execute(text("SELECT key FROM schedule WHERE name = :name"), {"name": closings.REMINDER})
+        planned = session.execute(text("SELECT key FROM schedule WHERE name = :name"), {"name": closed_cases.REMINDER})
         assert {rater.number, other.number} <= set(planned.scalars())
 
 
@@ -440,7 +440,7 @@ def test_its_author_changes_it_for_a_day(city):
     with pytest.raises(RatingStands):
         case.change(SUBMITTED, 5)
     with city.database.transaction() as session:
-        assert answers.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == "better"
+        assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == "better"
 
 
 def test_whoever_has_the_code_of_the_case_leaves_no_account(city):

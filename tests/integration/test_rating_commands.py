@@ -17,8 +17,8 @@ from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated, CaseNotClosed, InvalidInput, NotFound, NotPermitted
 from contracts.events import CaseClosed
 from services.rating import queries
-from services.rating.encounters import closings
-from services.rating.figures.queries import get_released
+from services.rating.encounters import closed_cases
+from services.rating.statistics.queries import get_released
 from tests.nights import NIGHT, pass_night
 from tests.rating_transactions import rating_transaction
 
@@ -54,7 +54,7 @@ def create_case(citizen, **fields):
 def rate(rating_database):
     def rate_case(actor, case, score=5, comment=None):
         with rating_database.transaction() as session:
-            return closings.rate_case(rating_transaction(session, actor, NOW), case, score, comment)
+            return closed_cases.rate_case(rating_transaction(session, actor, NOW), case, score, comment)
 
     return rate_case
 
@@ -66,7 +66,7 @@ def close(rating_database):
         closed = CaseClosed(**fields, decision="approved")
         envelope = Envelope(id="e", sequence=4, time=NOW, channel="web", actor="officer", data=closed)
         with rating_database.transaction() as session:
-            closings.invite_to_rate(rating_transaction(session, now=NOW), envelope)
+            closed_cases.invite_to_rate(rating_transaction(session, now=NOW), envelope)
 
     return handle_case_closed
 
@@ -140,9 +140,9 @@ def wait(rating_database):
         """Let this much time pass, and send the reminders that are due then, as the service does."""
 
         def remind(session, due):
-            closings.remind_to_rate(rating_transaction(session, now=NOW + time), due)
+            closed_cases.remind_to_rate(rating_transaction(session, now=NOW + time), due)
 
-        while scheduled_events.run_due(rating_database, "rating", closings.REMINDER, remind, NOW + time):
+        while scheduled_events.run_due(rating_database, "rating", closed_cases.REMINDER, remind, NOW + time):
             pass
 
     return wait

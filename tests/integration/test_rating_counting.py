@@ -16,12 +16,12 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated
 from contracts.events import CaseClosed
-from services.rating.encounters import closings
+from services.rating.encounters import closed_cases
 from services.rating.encounters.commands import keep_encounter
-from services.rating.figures import counting
-from services.rating.figures.counting import FACTS, SCORES
-from services.rating.matters.domain import RECTIFICATION, Matter
-from services.rating.opinion import Opinion
+from services.rating.rating_record import Opinion
+from services.rating.statistics import counters
+from services.rating.statistics.counters import FACTS, SCORES
+from services.rating.tickets.domain import RECTIFICATION, Matter
 from tests.former_databases import stored_before
 from tests.nights import COUNTED, NIGHT, pass_night
 from tests.rating_transactions import rating_transaction
@@ -110,12 +110,12 @@ def test_counts_equal_a_recount_of_many_ratings_with_changes_and_repeated_delive
                 channel=chance.choice(("hall", "web", "app", "kiosk")),
                 is_anonymous=chance.random() < 0.4,
             )
-            changes += counting.changes_of(opinion, before)
+            changes += counters.changes_of(opinion, before)
             if chance.random() < 0.05:
                 # the same opinion comes twice, and replaces itself
-                changes += counting.changes_of(opinion, opinion)
+                changes += counters.changes_of(opinion, opinion)
         with rating_database.transaction() as session:
-            counting.count(session, changes)
+            counters.count(session, changes)
 
     recount = Counter((each.month, each.channel, SCORES[each.score - 1]) for each in stored.values())
     found = counted("month", "channel")
@@ -128,7 +128,7 @@ def test_those_who_count_at_the_same_time_lose_nothing(rating_database, departme
         before, opinion = opinion_of(department, 1 + number % 5), opinion_of(department, 5 - number % 5, channel="app")
         for tell in ((before,), (opinion, before)):
             with rating_database.transaction() as session:
-                counting.count_opinion(rating_transaction(session), *tell)
+                counters.count_opinion(rating_transaction(session), *tell)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(change_opinion, range(100)))
@@ -144,13 +144,13 @@ def test_a_case_and_its_rating_are_counted_once_however_often_they_come(rating_d
     for _ in range(2):
         with rating_database.transaction() as session:
             tx = rating_transaction(session, now=NOW)
-            closings.invite_to_rate(tx, closed)
+            closed_cases.invite_to_rate(tx, closed)
             keep_encounter(tx, closed)
     for score in (2, 5):
         try:
             with rating_database.transaction() as session:
                 tx = rating_transaction(session, citizen, NOW)
-                closings.rate_case(tx, case | {"status": "closed"}, score, None)
+                closed_cases.rate_case(tx, case | {"status": "closed"}, score, None)
         except CaseAlreadyRated:
             assert score == 5
     found = counted("month", "item", "channel")
@@ -162,11 +162,11 @@ def test_a_case_and_its_rating_are_counted_once_however_often_they_come(rating_d
 def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_database, department, counted):
     citizen, case = case_of(department)
     with rating_database.transaction() as session:
-        closings.rate_case(rating_transaction(session, citizen, NOW), case | {"status": "closed"}, 3, None)
+        closed_cases.rate_case(rating_transaction(session, citizen, NOW), case | {"status": "closed"}, 3, None)
     later = {"number": case["number"], "item": case["item"], "encounter": 9, "month": date(2026, 5, 1), "hall": "north"}
     with rating_database.transaction() as session:
         before, opinion = (opinion_of(department, score, **later) for score in (3, 5))
-        counting.count_opinion(rating_transaction(session), opinion, before)
+        counters.count_opinion(rating_transaction(session), opinion, before)
     april = date(2026, 4, 1)
     assert counted("month", "hall", "channel") == {(april, "", "app"): {"score_5": 1}}
 
@@ -215,10 +215,10 @@ def test_steps_of_a_rectification_are_counted_where_it_began(rating_database, de
     with rating_database.transaction() as session:
         tx = rating_transaction(session)
         for fact in ("opened", "answered", "unfounded", "settled"):
-            counting.count_step(tx, matter, fact)
-        counting.count_step(tx, matter, "unfounded", -1)
+            counters.count_step(tx, matter, fact)
+        counters.count_step(tx, matter, "unfounded", -1)
         with pytest.raises(ValueError, match="score_5"):
-            counting.count_step(tx, matter, "score_5")
+            counters.count_step(tx, matter, "score_5")
     place = (date(2026, 4, 1), "north", "3", "hall")
     assert counted("month", "hall", '"window"', "channel") == {
         place: {"opened": 1, "answered": 1, "settled": 1},

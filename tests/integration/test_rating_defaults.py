@@ -10,10 +10,10 @@ from pydantic import ValidationError
 from sqlalchemy import text
 
 from chassis.db import scheduled_events
-from services.rating import defaults
-from services.rating.encounters.closings import REMINDER
-from services.rating.figures.queries import get_figures
+from services.rating import default_ratings
+from services.rating.encounters.closed_cases import REMINDER
 from services.rating.settings import RatingSettings
+from services.rating.statistics.queries import get_figures
 from tests.encounters import MORNING, Case
 from tests.nights import NIGHT, pass_night, serve
 from tests.rating_transactions import rating_transaction
@@ -46,9 +46,9 @@ class City:
 
         def count(session, due):
             if due.key == case.number:
-                defaults.count_unrated(rating_transaction(session, now=case.now, **RULE), due)
+                default_ratings.count_unrated(rating_transaction(session, now=case.now, **RULE), due)
 
-        scheduled_events.run_due(self.database, "rating", defaults.DEFAULT, count, case.now)
+        scheduled_events.run_due(self.database, "rating", default_ratings.DEFAULT, count, case.now)
 
     def counted(self):
         """Return the public figures of each region after the next night: how many cases count by default, how many have

@@ -10,9 +10,9 @@ import pytest
 from sqlalchemy import text
 
 from contracts.errors import InvalidInput
-from services.rating.figures import counting, editions, queries
-from services.rating.figures.counting import SCORES
-from services.rating.opinion import Opinion
+from services.rating.rating_record import Opinion
+from services.rating.statistics import counters, queries, snapshots
+from services.rating.statistics.counters import SCORES
 from tests.rating_transactions import rating_transaction
 
 NOW = datetime(2026, 6, 30, 1, 30, tzinfo=UTC)
@@ -31,7 +31,7 @@ def give(rating_database, department):
     def count_opinions(count, score, **fields):
         plain = Opinion("x", score, department, "511602", JUNE, "web", is_anonymous=False, item="card")
         with rating_database.transaction() as session:
-            counting.count(session, counting.changes_of(replace(plain, **fields)) * count)
+            counters.count(session, counters.changes_of(replace(plain, **fields)) * count)
 
     return count_opinions
 
@@ -40,7 +40,7 @@ def give(rating_database, department):
 def print_edition(rating_database):
     def make_edition(smallest=1, now=NOW):
         with rating_database.transaction() as session:
-            editions.make_edition(rating_transaction(session, now=now, figures_smallest_count=smallest))
+            snapshots.make_edition(rating_transaction(session, now=now, figures_smallest_count=smallest))
 
     return make_edition
 
@@ -100,12 +100,12 @@ def test_shares_of_what_followed(rating_database, department, ask, give, print_e
     give(60, 1)
     # visits to places without cases. Nobody knows how many visits there were
     give(40, 5, item=None, place="desk")
-    place = counting.Place(JUNE, department, "511602", "card")
+    place = counters.Place(JUNE, department, "511602", "card")
     facts = {"opened": 60, "answered": 55, "unfounded": 20, "settled": 30, "in_time": 15}
     facts |= {"satisfied": 20, "dissatisfied": 5, "silent": 5}
     with rating_database.transaction() as session:
-        counting.publish(session, [(place, counting.SERVED, 300)])
-        counting.count(session, [(place, fact, count) for fact, count in facts.items()])
+        counters.publish(session, [(place, counters.SERVED, 300)])
+        counters.count(session, [(place, fact, count) for fact, count in facts.items()])
     print_edition()
     total = ask()["figures"]["total"]
     assert {name: total[f"{name}_rate"] for name in ("response", "answered", "settled", "in_time", "satisfied")} == {
@@ -194,10 +194,10 @@ def test_each_group_moves_by_as_many_as_hide_each_other(rating_database, departm
             chosen = {name: chance.choice(values) for name, values in fields.items()}
             month = NOW.replace(month=7 + day // 31, day=1).date()
             opinion = Opinion("x", chance.randint(1, 5), department, "511602", month, is_anonymous=True, **chosen)
-            changes += counting.changes_of(opinion)
+            changes += counters.changes_of(opinion)
             given += 1
         with rating_database.transaction() as session:
-            counting.count(session, changes)
+            counters.count(session, changes)
         print_edition(smallest=5, now=NOW + timedelta(days=day))
         after = read()
         moved = {after[key] - before.get(key, 0) for key in after}

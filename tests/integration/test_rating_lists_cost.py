@@ -4,12 +4,12 @@ import uuid
 from datetime import date
 
 from contracts.actors import Actor
-from services.rating.encounters import places, queries
-from services.rating.encounters.marks import Origin
+from services.rating.encounters import queries, venues
+from services.rating.encounters.coercion_flags import Origin
 from services.rating.rectifications.queries import list_rectifications
-from services.rating.saying import queries as saying
-from services.rating.saying import store
-from services.rating.saying.grouping import group
+from services.rating.topics import queries as saying
+from services.rating.topics import store
+from services.rating.topics.grouping import group
 from tests.encounters import MORNING, Case
 from tests.nights import NIGHT, pass_night
 from tests.rating_transactions import rating_transaction
@@ -42,8 +42,8 @@ def test_places(rating_database):
 
     require_same_cost(
         rating_database,
-        lambda: call(places.add_place, NAME, "511602", None),
-        lambda: call(places.list_places, None, 20)["items"],
+        lambda: call(venues.add_place, NAME, "511602", None),
+        lambda: call(venues.list_places, None, 20)["items"],
     )
 
 

@@ -12,7 +12,7 @@ from contracts.envelope import Envelope
 from contracts.errors import NotFound
 from services.rating import queries as ratings
 from services.rating.encounters import queries as encounters
-from services.rating.messages import acting, writing
+from services.rating.messages import actions, submission
 from services.rating.messages import queries as messages
 from services.rating.pictures import store as picture_store
 from services.rating.rectifications import commands, queries
@@ -44,7 +44,7 @@ class Desk:
 
     def write(self):
         found, message = {"department": self.code, "region": "511602"}, {"kind": "question", "text": "Where?"}
-        return self.call(self.citizen, writing.write_message, message, found, None, None)["id"]
+        return self.call(self.citizen, submission.write_message, message, found, None, None)["id"]
 
     def looks(self):
         """Return the accesses to the citizen's data that the access log is told of. Each is a tuple: who has read it,
@@ -112,7 +112,7 @@ def test_whoever_acts_without_having_read_has_seen_it_then(desk):
     desk.call(
         desk.officer, lambda tx: queries.describe_after(tx, commands.act(tx, work, "verify", None, None), "verify")
     )
-    desk.call(desk.officer, acting.act_on_message, message, "claim", None, {})
+    desk.call(desk.officer, actions.act_on_message, message, "claim", None, {})
     assert [what for _, _, what, _ in desk.looks()] == ["rectification", "message"]
 
 

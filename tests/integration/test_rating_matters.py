@@ -9,8 +9,8 @@ import pytest
 from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.rating.matters import commands, queries, staff, store
-from services.rating.matters.domain import (
+from services.rating.tickets import commands, queries, staff_names, store
+from services.rating.tickets.domain import (
     ASKER,
     DEPARTMENT,
     MESSAGE,
@@ -175,9 +175,11 @@ def test_colleagues_of_a_department_read_each_others_names(rating_database, begi
     act(officer, taken, "take", handler=officer.subject)
     with rating_database.transaction() as session:
         for name in ("Dan", "Dan Li"):
-            staff.save_name(rating_transaction(session, officer), name)
+            staff_names.save_name(rating_transaction(session, officer), name)
         matters = [store.load(session, matter.id) for matter in (taken, free)]
-        read = [staff.names_of(rating_transaction(session, each), matters) for each in (colleague, officer, stranger)]
+        read = [
+            staff_names.names_of(rating_transaction(session, each), matters) for each in (colleague, officer, stranger)
+        ]
     assert read == [{officer.subject: "Dan Li"}, {}, {}]
 
 

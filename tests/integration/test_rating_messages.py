@@ -23,7 +23,7 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from contracts.events import StaffAppointed, StaffLeft
-from services.rating.messages import acting, naming, queries, store, writing
+from services.rating.messages import actions, name_review, queries, store, submission
 from tests.rating_transactions import rating_transaction
 from tests.statements import counting
 from tests.support.rating.messages import DAY, MONDAY, Hall
@@ -85,11 +85,11 @@ def test_a_message_to_nobody_goes_to_a_front_office_which_the_setting_may_name(h
     with hall.database.transaction() as session:
         tx = rating_transaction(session, writer, MONDAY)
         front = office | {"is_front_office": True}
-        assert writing.write_message(tx, message, front, None, None)["department"] == hall.parks
+        assert submission.write_message(tx, message, front, None, None)["department"] == hall.parks
         tx = rating_transaction(session, writer, MONDAY, message_department="desk")
         for nobody in (None, front):
-            assert writing.write_message(tx, message, nobody, None, None)["department"] == "desk"
-        assert writing.write_message(tx, message, office, None, None)["department"] == hall.parks
+            assert submission.write_message(tx, message, nobody, None, None)["department"] == "desk"
+        assert submission.write_message(tx, message, office, None, None)["department"] == hall.parks
 
 
 def test_where_no_service_is_offered_a_department_is_chosen(hall):
@@ -315,7 +315,7 @@ def test_whoever_asks_on_while_the_answer_is_sent_is_not_answered_by_it(hall, mo
 def test_a_front_office_that_guesses_wrong_leaves_the_message_nowhere(hall):
     found = {"department": hall.parks, "region": "511602", "is_front_office": True}
     writer, water = Actor(str(uuid.uuid4()), "web"), f"water-{uuid.uuid4()}"
-    message = hall.call(writer, writing.write_message, {"kind": "question", "text": "?"}, found, None, None)
+    message = hall.call(writer, submission.write_message, {"kind": "question", "text": "?"}, found, None, None)
     hall.act(hall.officer, message, "hand_on", "It may be a road", to={"department": hall.roads})
     hall.act(hall.other, message, "hand_on", "It is no road", to={"department": hall.parks})
     hall.act(hall.officer, message, "hand_on", "It may be water", to={"department": water})
@@ -328,7 +328,7 @@ def test_a_department_may_give_a_message_to_the_front_office_which_passes_it_on(
     _, message = hall.write()
     note, setting = "I do not know whose this is", {"message_department": hall.roads}
     details = {"to": {"department": hall.roads}}
-    hall.call(hall.officer, acting.act_on_message, message["id"], "hand_on", note, details, **setting)
+    hall.call(hall.officer, actions.act_on_message, message["id"], "hand_on", note, details, **setting)
     handed = hall.act(hall.other, message, "hand_on", "It is water", to={"department": "water"})
     assert handed["department"] == "water"
 
@@ -420,17 +420,17 @@ def test_names_are_checked_before_they_are_published(hall, monkeypatch):
         return message
 
     def names(message):
-        shown = naming.with_names(by_officer, hall.see(hall.officer, message))
+        shown = name_review.with_names(by_officer, hall.see(hall.officer, message))
         return [each["words"] for each in shown["identifying"] if each["looks_like"] == "name"]
 
     named = answered("我叫张三丰，公园的路灯坏了")
     assert names(named) == ["张三丰"]
     with pytest.raises(InvalidInput):
-        naming.require_checked(by_officer, named["id"], None)
-    naming.require_checked(by_officer, named["id"], {"checked": True})
+        name_review.require_checked(by_officer, named["id"], None)
+    name_review.require_checked(by_officer, named["id"], {"checked": True})
     nameless = answered("公园的路灯坏了")
     assert names(nameless) == []
-    naming.require_checked(by_officer, nameless["id"], None)
+    name_review.require_checked(by_officer, nameless["id"], None)
 
     # if nobody can look for names, the officer checks every text
     def fail(texts, seconds):
@@ -555,8 +555,8 @@ def test_a_clerk_types_a_complaint_and_never_reads_the_answer(hall):
     writer, clerk = Actor(str(uuid.uuid4()), "web"), str(uuid.uuid4())
     at_counter = Actor(writer.subject, "hall", "hall", act=clerk, acr=3)
     said, found = {"kind": "complaint", "text": "Three hours!"}, {"department": hall.parks, "region": "511602"}
-    sent = hall.call(at_counter, writing.write_at_counter, said, found, None, "key")
-    assert hall.call(at_counter, writing.write_at_counter, said, found, None, "key") == sent
+    sent = hall.call(at_counter, submission.write_at_counter, said, found, None, "key")
+    assert hall.call(at_counter, submission.write_at_counter, said, found, None, "key") == sent
     assert sorted(sent) == ["created_at", "department", "due_on", "id"]
     assert hall.see(writer, sent)["history"][0] | {"at": 0, "pictures": 0} == {
         "sequence": 1,
@@ -575,4 +575,4 @@ def test_a_clerk_types_a_complaint_and_never_reads_the_answer(hall):
     absent = Actor(writer.subject, "hall", "hall", act=clerk, acr=2)
     for other in (writer, absent, Actor(writer.subject, "web", act=clerk)):
         with pytest.raises(NotPermitted):
-            hall.call(other, writing.write_at_counter, said, found, None, None)
+            hall.call(other, submission.write_at_counter, said, found, None, None)

@@ -9,9 +9,9 @@ from sqlalchemy import text
 from chassis.runtime.service import ANONYMOUS
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
-from services.rating.encounters import answers
+from services.rating.encounters import anonymous_replies
 from services.rating.encounters.queries import list_anonymous_ratings
-from services.rating.messages import acting, writing
+from services.rating.messages import actions, submission
 from services.rating.pictures import commands, store
 from services.rating.queries import get_picture
 from services.rating.rectifications.queries import get_rectification_of_case
@@ -151,22 +151,22 @@ def test_nothing_joins_the_picture_of_an_anonymous_rating_to_a_person(desk, scor
     assert not {desk.citizen.subject, desk.case.number} & set(map(str, row.values()))
     pass_night(desk.database, MORNING + NIGHT, figures_smallest_count=1)
     # anybody who has the code counts as the author
-    (seen,) = desk.within(ANONYMOUS, answers.get_anonymous_rating, given["code"])["pictures"]
+    (seen,) = desk.within(ANONYMOUS, anonymous_replies.get_anonymous_rating, given["code"])["pictures"]
     assert (seen["id"], seen["name"]) == (picture, "")
 
 
 def test_a_message_and_its_further_questions_have_pictures(desk):
     first, second = desk.send(), desk.send()
     wanted = {"kind": "report", "text": "The lamp is broken.", "pictures": [first], "public": True}
-    written = desk.within(desk.citizen, writing.write_message, wanted, {"department": desk.department}, None, "key")
-    again = desk.within(desk.citizen, writing.write_message, wanted, {"department": desk.department}, None, "key")
+    written = desk.within(desk.citizen, submission.write_message, wanted, {"department": desk.department}, None, "key")
+    again = desk.within(desk.citizen, submission.write_message, wanted, {"department": desk.department}, None, "key")
     assert again["id"] == written["id"]
-    asked = desk.within(desk.citizen, acting.act_on_message, written["id"], "ask", "Still.", {"pictures": [second]})
+    asked = desk.within(desk.citizen, actions.act_on_message, written["id"], "ask", "Still.", {"pictures": [second]})
     assert [entry["pictures"] for entry in asked["history"]] == [[first], [second]]
     assert desk.see(desk.officer, written["id"], second) == second
-    answered = desk.within(desk.officer, acting.act_on_message, written["id"], "answer", "Mended.", {})
+    answered = desk.within(desk.officer, actions.act_on_message, written["id"], "answer", "Mended.", {})
     assert "publish" in answered["actions"]
-    desk.within(desk.officer, acting.act_on_message, written["id"], "publish", None, {"checked": True})
+    desk.within(desk.officer, actions.act_on_message, written["id"], "publish", None, {"checked": True})
     with desk.database.transaction() as session:
         published = session.execute(
             text("SELECT CAST(p AS text) FROM published_messages AS p WHERE id = :id"), {"id": written["id"]}

@@ -10,8 +10,8 @@ from chassis.runtime.service import ANONYMOUS
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound, NotPermitted
-from services.rating.encounters import answers, bursts, places, queries
-from services.rating.encounters.marks import Origin
+from services.rating.encounters import anonymous_replies, burst_detection, queries, venues
+from services.rating.encounters.coercion_flags import Origin
 from services.rating.rectifications import commands as steps
 from services.rating.rectifications import queries as rectifications
 from tests.encounters import MORNING, Case
@@ -39,11 +39,11 @@ def within(rating_database):
 
 @pytest.fixture
 def place(within, officer):
-    return within(places.add_place, NAME, "511602", None, actor=officer)["id"]
+    return within(venues.add_place, NAME, "511602", None, actor=officer)["id"]
 
 
 def visit(within, place, browser="one", at=MORNING, *, is_new=False, **said):
-    return within(places.rate_visit, place, {"score": 2} | said, Origin(f"{browser}-{place}", is_new=is_new), at=at)
+    return within(venues.rate_visit, place, {"score": 2} | said, Origin(f"{browser}-{place}", is_new=is_new), at=at)
 
 
 def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, place, officer):
@@ -63,33 +63,33 @@ def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, place,
 
 def test_its_author_finds_the_rating_by_the_code(within, place):
     code = visit(within, place, comment="cold")["code"]
-    assert within(answers.get_anonymous_rating, code.upper().replace("-", " "))["comment"] == "cold"
+    assert within(anonymous_replies.get_anonymous_rating, code.upper().replace("-", " "))["comment"] == "cold"
     for wrong in ("", "2222-2222-2222", "x" * 1_000_000, None):
         with pytest.raises(NotFound):
-            within(answers.get_anonymous_rating, wrong)
+            within(anonymous_replies.get_anonymous_rating, wrong)
 
 
 def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_database, within, place, officer):
     code = visit(within, place, comment="cold")["code"]
     pass_night(rating_database, MORNING + NIGHT)
     (open_work,) = within(rectifications.list_rectifications, None, None, None, actor=officer)["items"]
-    assert within(answers.get_anonymous_rating, code)["answers"] == []
+    assert within(anonymous_replies.get_anonymous_rating, code)["answers"] == []
     for action, note in (("verify", None), ("answer", "We heat now."), ("settle", "It is warm.")):
         within(steps.act, open_work["id"], action, note, None, actor=officer)
-    shown = within(answers.get_anonymous_rating, code)
+    shown = within(anonymous_replies.get_anonymous_rating, code)
     assert (shown["answers"], shown["actions"]) == (["We heat now.", "It is warm."], ["satisfied", "dissatisfied"])
-    assert within(answers.reply, code, "satisfied")["actions"] == []
+    assert within(anonymous_replies.reply, code, "satisfied")["actions"] == []
 
 
 def test_a_removed_place_is_not_rated(within, place, officer):
     for stranger in (ANONYMOUS, AUDITOR, Actor("bob", "web")):
         with pytest.raises(NotPermitted):
-            within(places.remove_place, place, actor=stranger)
+            within(venues.remove_place, place, actor=stranger)
     other = Actor("kim", "web", roles=("officer",), department="elsewhere")
     with pytest.raises(NotFound):
-        within(places.remove_place, place, actor=other)
-    within(places.remove_place, place, actor=officer)
-    assert within(places.list_places, None, None, actor=officer)["items"] == []
+        within(venues.remove_place, place, actor=other)
+    within(venues.remove_place, place, actor=officer)
+    assert within(venues.list_places, None, None, actor=officer)["items"] == []
     for unknown in (place, "\0", "\ud800", None):
         with pytest.raises(NotFound):
             visit(within, unknown)
@@ -102,13 +102,13 @@ def test_a_removed_place_is_not_rated(within, place, officer):
 )
 def test_a_place_needs_a_name_in_three_languages_and_a_region(within, officer, arguments):
     with pytest.raises(InvalidInput):
-        within(places.add_place, *arguments, actor=officer)
+        within(venues.add_place, *arguments, actor=officer)
 
 
 def test_places_are_listed_page_by_page(within, officer):
-    added = {within(places.add_place, NAME, "511602", None, actor=officer)["id"] for _ in range(3)}
-    first = within(places.list_places, None, 2, actor=officer)
-    rest = within(places.list_places, first["next"], 2, actor=officer)
+    added = {within(venues.add_place, NAME, "511602", None, actor=officer)["id"] for _ in range(3)}
+    first = within(venues.list_places, None, 2, actor=officer)
+    rest = within(venues.list_places, first["next"], 2, actor=officer)
     assert {each["id"] for each in (*first["items"], *rest["items"])} == added
     assert rest["next"] is None
 
@@ -181,7 +181,7 @@ def test_what_a_program_sends_waits_for_the_auditor(rating_database, within, pla
     given = [
         visit(within, place, f"try-{each}", score=1, comment="Bad!", is_new=is_new) for each in range(at_once + 20)
     ]
-    assert [each["held"] for each in given] == [None] * at_once + [bursts.WAITING] * 20
+    assert [each["held"] for each in given] == [None] * at_once + [burst_detection.WAITING] * 20
     # a visitor behind the same address is no program
     assert not is_new or visit(within, place, "phone")["held"] is None
     pass_night(rating_database, MORNING + NIGHT)
@@ -192,10 +192,10 @@ def test_what_a_program_sends_waits_for_the_auditor(rating_database, within, pla
     assert not {"id", "code", "browser", "account"} & set(burst), "nothing says who has rated"
     # one more has arrived since the auditor has seen the burst
     visit(within, place, "late", score=1, is_new=is_new, at=MORNING + timedelta(minutes=1))
-    within(bursts.check_burst, place, burst["kind"], 20, actor=AUDITOR, is_counted=True)
+    within(burst_detection.check_burst, place, burst["kind"], 20, actor=AUDITOR, is_counted=True)
     assert [left["ratings"] for left in bursts_of(within, place)] == [1]
     pass_night(rating_database, MORNING + DAY + NIGHT)
-    assert within(answers.get_anonymous_rating, given[-1]["code"])["held"] is None
+    assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] is None
     with rating_database.transaction() as session:
         counted = "SELECT count(*) FROM anonymous_ratings WHERE place = :place"
         assert session.execute(text(counted), {"place": place}).scalar_one() == at_once + 20 + is_new
@@ -203,30 +203,36 @@ def test_what_a_program_sends_waits_for_the_auditor(rating_database, within, pla
 
 def test_what_the_auditor_refuses_counts_nowhere_and_its_author_reads_so(rating_database, within, place, officer):
     given = [visit(within, place, f"try-{each}", score=1, is_new=True) for each in range(12)]
-    assert within(answers.get_anonymous_rating, given[-1]["code"])["held"] == bursts.WAITING
+    assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.WAITING
     (burst,) = bursts_of(within, place)
     assert (burst["ratings"], burst["scores"]) == (2, None), "what two people have said is not shown"
-    within(bursts.check_burst, place, burst["kind"], 2, actor=AUDITOR, is_counted=False)
+    within(burst_detection.check_burst, place, burst["kind"], 2, actor=AUDITOR, is_counted=False)
     assert bursts_of(within, place) == []
     with pytest.raises(NotFound):
-        within(bursts.check_burst, place, burst["kind"], 2, actor=AUDITOR, is_counted=True)
+        within(burst_detection.check_burst, place, burst["kind"], 2, actor=AUDITOR, is_counted=True)
     pass_night(rating_database, MORNING + NIGHT)
     assert count_read(within, officer) == 10
-    assert within(answers.get_anonymous_rating, given[-1]["code"])["held"] == bursts.REFUSED
-    pass_night(rating_database, MORNING + DAY + bursts.KEPT + NIGHT)
+    assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.REFUSED
+    pass_night(rating_database, MORNING + DAY + burst_detection.KEPT + NIGHT)
     with pytest.raises(NotFound):
-        within(answers.get_anonymous_rating, given[-1]["code"])
+        within(anonymous_replies.get_anonymous_rating, given[-1]["code"])
 
 
 def test_only_auditors_decide_and_about_real_bursts(within, place, officer):
     for stranger in (ANONYMOUS, officer, Actor("bob", "web")):
         with pytest.raises(NotPermitted):
-            within(bursts.check_burst, place, bursts.KINDS[0], 1, actor=stranger, is_counted=True)
+            within(burst_detection.check_burst, place, burst_detection.KINDS[0], 1, actor=stranger, is_counted=True)
         with pytest.raises(NotPermitted):
-            within(bursts.count_bursts, actor=stranger)
-    for wrong, kind in ((place, bursts.KINDS[0]), ("\0", bursts.KINDS[0]), (place, bursts.REFUSED)):
+            within(burst_detection.count_bursts, actor=stranger)
+    for wrong, kind in (
+        (place, burst_detection.KINDS[0]),
+        ("\0", burst_detection.KINDS[0]),
+        (place, burst_detection.REFUSED),
+    ):
         with pytest.raises(NotFound):
-            within(bursts.check_burst, wrong, kind, 1, actor=AUDITOR, is_counted=True)
+            within(burst_detection.check_burst, wrong, kind, 1, actor=AUDITOR, is_counted=True)
     for ratings in (0, "1", None):
         with pytest.raises(InvalidInput):
-            within(bursts.check_burst, place, bursts.KINDS[0], ratings, actor=AUDITOR, is_counted=True)
+            within(
+                burst_detection.check_burst, place, burst_detection.KINDS[0], ratings, actor=AUDITOR, is_counted=True
+            )

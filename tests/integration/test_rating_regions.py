@@ -13,9 +13,9 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of, is_competent
 from services.rating import queries as ratings
-from services.rating.encounters import places
+from services.rating.encounters import venues
 from services.rating.encounters.queries import list_anonymous_ratings
-from services.rating.messages import acting, writing
+from services.rating.messages import actions, submission
 from services.rating.messages import queries as messages
 from services.rating.pictures import store as picture_store
 from services.rating.rectifications import commands, queries
@@ -54,7 +54,7 @@ class Department:
     def write(self, region=GUANGAN):
         message, found = {"kind": "question", "text": "Where?"}, {"department": self.code, "region": region}
         writer = Actor(str(uuid.uuid4()), "web")
-        return writer, self.call(writer, writing.write_message, message, found, None, None)["id"]
+        return writer, self.call(writer, submission.write_message, message, found, None, None)["id"]
 
     def listed(self, actor, use_case, *arguments):
         return [each["id"] for each in self.call(actor, use_case, *arguments, None, None)["items"]]
@@ -116,11 +116,11 @@ def test_a_message_is_answered_and_counted_where_it_belongs(department):
         assert department.listed(actor, messages.list_department_messages, None) == [message]
         assert "answer" in department.call(actor, messages.get_message, message)["actions"]
     assert department.listed(department.elsewhere, messages.list_department_messages, None) == []
-    for use_case, *more in ((messages.get_message,), (acting.act_on_message, "answer", "There.", {})):
+    for use_case, *more in ((messages.get_message,), (actions.act_on_message, "answer", "There.", {})):
         with pytest.raises(NotPermitted):
             department.call(department.elsewhere, use_case, message, *more)
-    department.call(department.county, acting.act_on_message, message, "answer", "There.", {})
-    department.call(writer, acting.act_on_message, message, "close", None, {"solved": True, "score": 5})
+    department.call(department.county, actions.act_on_message, message, "answer", "There.", {})
+    department.call(writer, actions.act_on_message, message, "close", None, {"solved": True, "score": 5})
     closed = [
         department.call(actor, messages.list_department_messages, None, None, None)["closed"]["solved"]
         for actor in (*department.competent, department.elsewhere)
@@ -138,8 +138,8 @@ def test_a_message_without_a_region_is_the_whole_departments(department):
 def test_nobody_merges_messages_of_another_region(department):
     (_, here), (_, there) = department.write(), department.write(CHENGDU)
     with pytest.raises(InvalidInput):
-        department.call(department.county, acting.act_on_message, here, "merge", None, {"into": there})
-    merged = department.call(department.everywhere, acting.act_on_message, here, "merge", None, {"into": there})
+        department.call(department.county, actions.act_on_message, here, "merge", None, {"into": there})
+    merged = department.call(department.everywhere, actions.act_on_message, here, "merge", None, {"into": there})
     assert merged["status"] == "merged"
 
 
@@ -150,10 +150,10 @@ def test_a_message_is_handed_on_to_the_same_department_in_another_region(departm
     to = {"to": {"department": department.code, "region": GUANGAN}}
     for wrong in (to, to | {"region": GUANGAN}, to | {"region": QIANFENG}):
         with pytest.raises(InvalidInput):
-            department.call(department.county, acting.act_on_message, message, "hand_on", "Yours", wrong)
+            department.call(department.county, actions.act_on_message, message, "hand_on", "Yours", wrong)
     chosen = to | {"region": CHENGDU}
     assert (
-        department.call(department.county, acting.act_on_message, message, "hand_on", "Yours", chosen)["region"]
+        department.call(department.county, actions.act_on_message, message, "hand_on", "Yours", chosen)["region"]
         == CHENGDU
     )
     assert department.listed(department.elsewhere, messages.list_department_messages, None) == [message]
@@ -168,7 +168,7 @@ def test_a_message_stays_in_its_region_if_the_other_department_works_there(depar
         _, message = department.write()
         # the catalogue has this region, because the department offers a service there
         to = {"to": {"department": handed, "region": CHENGDU}}
-        done = department.call(department.county, acting.act_on_message, message, "hand_on", "Theirs", to)
+        done = department.call(department.county, actions.act_on_message, message, "hand_on", "Theirs", to)
         assert done["region"] == region
 
 
@@ -196,17 +196,17 @@ def test_anonymous_ratings_and_their_pictures_are_the_regions(department):
 
 def test_a_place_is_kept_by_who_is_competent_there(department):
     def add(actor, region):
-        return department.call(actor, places.add_place, NAME, region, None)["id"]
+        return department.call(actor, venues.add_place, NAME, region, None)["id"]
 
     with pytest.raises(InvalidInput):
         add(department.elsewhere, GUANGAN)
     own, other = add(department.city, GUANGAN), add(department.elsewhere, CHENGDU)
-    assert department.listed(department.county, places.list_places) == [own]
-    assert department.listed(department.elsewhere, places.list_places) == [other]
+    assert department.listed(department.county, venues.list_places) == [own]
+    assert department.listed(department.elsewhere, venues.list_places) == [other]
     with pytest.raises(NotFound):
-        department.call(department.elsewhere, places.remove_place, own)
-    department.call(department.county, places.remove_place, own)
-    assert department.listed(department.everywhere, places.list_places) == [other]
+        department.call(department.elsewhere, venues.remove_place, own)
+    department.call(department.county, venues.remove_place, own)
+    assert department.listed(department.everywhere, venues.list_places) == [other]
 
 
 def test_a_page_is_full_whatever_lies_between(department):

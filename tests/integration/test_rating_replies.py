@@ -11,8 +11,8 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.persons.senders import find_sender
-from services.notify.invitations import find_invitation
+from services.identity.persons.sender_lookup import find_sender
+from services.notify.rating_invitations import find_invitation
 
 PROGRAM = Actor("onehall", "onehall", scopes=("contacts",))
 

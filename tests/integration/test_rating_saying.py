@@ -9,8 +9,8 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.rating.encounters.queries import list_anonymous_ratings
-from services.rating.saying import queries, store
-from services.rating.saying.grouping import FEWEST, group
+from services.rating.topics import queries, store
+from services.rating.topics.grouping import FEWEST, group
 from tests.encounters import MORNING
 from tests.nights import NIGHT, pass_night, serve
 from tests.support.rating.topics import MONTH, Office

@@ -8,7 +8,7 @@ from sqlalchemy import text
 
 from chassis.domain.masking import Masked
 from contracts.errors import ServiceUnavailable
-from services.rating.saying import queries, working
+from services.rating.topics import nightly_job, queries
 from tests.rating_transactions import rating_transaction
 from tests.support.rating.topics import Office
 
@@ -33,7 +33,7 @@ class Nights(Office):
             with self.database.transaction() as session:
                 yield rating_transaction(session, now=now)
 
-        working.group_due(opened, lambda function, *arguments: function(*arguments))
+        nightly_job.group_due(opened, lambda function, *arguments: function(*arguments))
 
     def months(self):
         with self.database.transaction() as session:
@@ -97,7 +97,7 @@ def test_without_masking_the_groups_of_the_night_before_stay(nights, monkeypatch
         raise ServiceUnavailable("masking")
 
     with monkeypatch.context() as broken:
-        broken.setattr(working, "mask", fail)
+        broken.setattr(nightly_job, "mask", fail)
         nights.write("停车太难")
         with pytest.raises(ServiceUnavailable):
             nights.pass_night(now + timedelta(days=1))
@@ -117,8 +117,8 @@ def test_many_texts_are_masked_in_portions(nights, monkeypatch):
         portions.append(len(texts))
         return [Masked(text.replace("王建国", "**"), ()) for text in texts]
 
-    monkeypatch.setattr(working, "mask", mask)
-    monkeypatch.setattr(working, "TEXTS_AT_ONCE", 4)
+    monkeypatch.setattr(nightly_job, "mask", mask)
+    monkeypatch.setattr(nightly_job, "TEXTS_AT_ONCE", 4)
     for number in range(9):
         nights.write(f"王建国说停车太难，这是第{number}次")
     nights.pass_night(morning("2026-03-25"))

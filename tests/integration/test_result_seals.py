@@ -23,7 +23,7 @@ from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
 from onehall.local.fakes import certificate_authority, seal_service
 from services.cases import commands
-from services.cases.results import abandoned_seals, metrics, queries, seal_store, sealing
+from services.cases.results import abandoned_seals, metrics, official_seal_store, official_seals, queries
 from services.cases.results import commands as commands_of_results
 from services.cases.results.domain import ERROR
 from services.cases.second_officer.domain import ALONE_FOR
@@ -84,7 +84,7 @@ class City(Office):
         """Answer a call of the process, which makes it over HTTP."""
         if call.name in self.unreachable:
             raise ServiceUnavailable("cases")
-        return self.within(getattr(sealing, call.method), *call.args, actor=call.actor)
+        return self.within(getattr(official_seals, call.method), *call.args, actor=call.actor)
 
     def seal(self, adapter=None):
         async def work():
@@ -111,7 +111,7 @@ class City(Office):
         return self.within(queries.get_result, number, None, actor=actor or self.citizen)["seal"]
 
     def row(self, number):
-        return self.within(lambda tx: seal_store.find(tx.session, self.newest(number)[0].id))
+        return self.within(lambda tx: official_seal_store.find(tx.session, self.newest(number)[0].id))
 
 
 @pytest.fixture
@@ -141,7 +141,7 @@ def test_the_first_download_lets_the_document_be_sealed_at_once(city):
     number = city.approve()
     for _ in range(40):
         # whoever waits may ask often
-        found = city.within(sealing.download_sealed, KEYS, number, None, actor=city.citizen)
+        found = city.within(official_seals.download_sealed, KEYS, number, None, actor=city.citizen)
         assert found["sealed"] is None
     city.seal()
     assert city.sealed(number)
@@ -172,7 +172,7 @@ def test_newer_results_from_before_the_seal_service_are_sealed_by_themselves(cit
     number = city.decide(at=at)
     with city.database.transaction() as session:
         # not those of other tests
-        seal_store.plan_others(session, at, at, datetime.now(UTC))
+        official_seal_store.plan_others(session, at, at, datetime.now(UTC))
     city.seal()
     assert city.state(number)["state"] == "sealed"
 
@@ -182,7 +182,7 @@ def test_without_a_seal_service_nothing_is_planned_and_nothing_is_said(city):
     assert city.row(number) is None
     assert city.read(number)["seal"] is None
     with pytest.raises(NotFound):
-        city.ask(sealing.download_sealed, city.citizen, KEYS, number, None)
+        city.ask(official_seals.download_sealed, city.citizen, KEYS, number, None)
 
 
 # What the seal service may do
@@ -238,7 +238,7 @@ def test_officers_and_operators_read_why_the_service_refuses(city):
     city.seal()
     assert city.state(number, OFFICER)["fault"] == seal_service.REFUSAL
     assert city.state(number) == {"state": "awaited", "media_type": None, "fault": None}
-    told = city.within(lambda tx: seal_store.measure(tx.session, tx.now))
+    told = city.within(lambda tx: official_seal_store.measure(tx.session, tx.now))
     assert told[1:] == (1, seal_service.REFUSAL)
     city.within(lambda tx: metrics.measure(tx.session, tx.now + timedelta(hours=2)))
     assert metrics.seal_oldest_seconds._value.get() > 7_000
@@ -279,7 +279,7 @@ def test_a_file_of_another_kind_is_kept_as_it_comes(city):
     city.later = SOON
     city.seal()
     assert city.state(number)["media_type"] == OFD
-    found = city.within(sealing.download_sealed, KEYS, number, None, actor=city.citizen)["sealed"]
+    found = city.within(official_seals.download_sealed, KEYS, number, None, actor=city.citizen)["sealed"]
     assert city.store.read(found["id"], part_with(found["sha256"])).startswith(b"PK")
 
 
@@ -296,7 +296,7 @@ def test_the_first_stored_document_stays_if_the_service_answers_twice(city):
             answer = await super().seal(document)
             if not first:
                 first.append(answer)
-                city.later += sealing.LEASE
+                city.later += official_seals.LEASE
                 await asyncio.to_thread(city.seal)
                 first.append(city.sealed(number))
             return answer
@@ -315,7 +315,7 @@ def test_what_dies_between_the_seal_and_its_record_is_done_again(city):
     assert city.sealed(number) is None
 
     city.unreachable = ()
-    city.later += sealing.LEASE
+    city.later += official_seals.LEASE
     city.seal()
     kept, seal = city.sealed(number), city.row(number)
     assert kept == city.service.sealed[seal.id]
@@ -336,7 +336,7 @@ def test_a_revocation_ends_downloads_at_once_and_is_told_until_it_is_confirmed(c
     with pytest.raises(ActionNotAllowed):
         city.download(number)
     with pytest.raises(ActionNotAllowed):
-        city.within(sealing.download_sealed, KEYS, number, None, actor=city.citizen)
+        city.within(official_seals.download_sealed, KEYS, number, None, actor=city.citizen)
     city.seal()
     assert not city.service.withdrawn
 
@@ -379,7 +379,9 @@ def test_a_result_that_is_revoked_while_it_is_sealed_loses_that_seal(city):
     assert city.service.withdrawn == {made: "misused"}
 
 
-@pytest.mark.parametrize("late", [timedelta(), sealing.LEASE, timedelta(days=2)], ids=["prompt", "late", "forgotten"])
+@pytest.mark.parametrize(
+    "late", [timedelta(), official_seals.LEASE, timedelta(days=2)], ids=["prompt", "late", "forgotten"]
+)
 @pytest.mark.parametrize("change", ["revoked", "extended"])
 def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, change, late):
     number = city.approve()
@@ -405,7 +407,7 @@ def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, c
     if change == "revoked":
         assert city.state(number) is None
         with pytest.raises(ActionNotAllowed):
-            city.within(sealing.download_sealed, KEYS, number, None, actor=city.citizen)
+            city.within(official_seals.download_sealed, KEYS, number, None, actor=city.citizen)
     else:
         assert city.sealed(number) is None
 
@@ -540,11 +542,11 @@ def test_a_last_day_that_changes_while_a_seal_is_taken_is_noticed(city):
     with ThreadPoolExecutor(1) as other:
         with city.database.transaction() as session:
             now = datetime.now(UTC) + timedelta(seconds=1)
-            (taken,) = seal_store.take_due(session, now, now + sealing.LEASE, 1)
+            (taken,) = official_seal_store.take_due(session, now, now + official_seals.LEASE, 1)
             extending = other.submit(extend)
             # it waits until it is known which last day the seal service gets
             assert not wait([extending], timeout=1).done
-            seal_store.begin(session, [taken.result], now)
+            official_seal_store.begin(session, [taken.result], now)
         extending.result(SLOW)
     assert city.row(number).valid_until == result.valid_until
 

@@ -23,7 +23,7 @@ from contracts.envelope import Envelope
 from contracts.errors import ServiceUnavailable
 from contracts.events import RatingReminded
 from onehall.local.platform import Platform
-from services.rating.encounters import closings
+from services.rating.encounters import closed_cases
 from tests.processes import SLOW, running, wait_until
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -214,7 +214,7 @@ def test_a_running_service_is_woken_when_the_time_has_come(servers, rating_datab
     """The timer of this service never runs by itself, so only the poll of the schedule can have woken it."""
     [key] = keys(1)
     with rating_database.transaction() as session:
-        scheduled_events.at(session, NOW, closings.REMINDER, key, {})
+        scheduled_events.at(session, NOW, closed_cases.REMINDER, key, {})
 
     def is_done() -> bool:
         with rating_database.transaction() as session:

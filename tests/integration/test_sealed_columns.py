@@ -13,43 +13,43 @@ from sqlalchemy import select, text, update
 from chassis.crypto.encryption import Seal, SealedOtherwise
 from chassis.db.key_rotation import SealedColumn, reseal
 from chassis.webhooks.signing_secrets import PURPOSE
-from services.cases import sealed_columns as of_cases
-from services.cases import seals
+from services.cases import encrypted_columns as of_cases
+from services.cases import encryption
 from services.cases.attachments import store as attachments
-from services.cases.comparing import Compared, Outcome
 from services.cases.drafts import store as drafts
 from services.cases.drafts.domain import Draft
-from services.cases.evidence import checking
+from services.cases.evidence import form_comparison
 from services.cases.evidence import store as evidence
 from services.cases.evidence.domain import Content, Evidence
+from services.cases.evidence_comparison import Compared, Outcome
 from services.cases.results import store as results
 from services.cases.sources import store as registries
 from services.cases.sources.domain import Asked, Registry
-from services.identity.access_log import retention
-from services.identity.access_log import sealing as access_log
-from services.identity.access_log import store as access_log_store
-from services.identity.access_log.domain import Entry, Look
+from services.identity.access_disputes import domain as look_reports
+from services.identity.access_disputes import store as reports
+from services.identity.audit_log import hash_chain as access_log
+from services.identity.audit_log import retention
+from services.identity.audit_log import store as access_log_store
+from services.identity.audit_log.domain import Entry, Look
+from services.identity.auth_factors import store as factors
+from services.identity.auth_factors.domain import SEALED_FOR
 from services.identity.clients.domain import Client
-from services.identity.factors import store as factors
-from services.identity.factors.domain import SEALED_FOR
-from services.identity.look_reports import domain as look_reports
-from services.identity.look_reports import store as reports
-from services.identity.persons import own_data, registration
-from services.identity.postal.commands import set_address
-from services.identity.sealed_columns import SEALED_COLUMNS
-from services.identity.sealing import Seal as IdentitySeal
-from services.identity.sessions.endpoints import add_endpoint
-from services.identity.signing_in import arrivals
-from services.identity.signing_in.arrivals import Arrival
-from services.identity.staff import offices
-from services.identity.staff.office_rules import Rules
+from services.identity.encrypted_columns import SEALED_COLUMNS
+from services.identity.encryption import Seal as IdentitySeal
+from services.identity.form_recovery.commands import keep_form
+from services.identity.login import pending_upstream_logins
+from services.identity.login.pending_upstream_logins import Arrival
+from services.identity.persons import personal_data_export, registration
+from services.identity.postal_addresses.commands import set_address
+from services.identity.sessions.push_subscriptions import add_endpoint
+from services.identity.staff import role_sync
+from services.identity.staff.role_mapping_rules import Rules
 from services.identity.staff.tables import office_posts
-from services.identity.unsent_forms.commands import keep_form
 from services.identity.upstreams import commands as upstreams
-from services.identity.upstreams.answers import Answer
 from services.identity.upstreams.base import Person
 from services.identity.upstreams.domain import Why
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.providers.registry import KINDS
 from services.identity.web_sessions.commands import save_web_session
 from tests.integration.identity_driver import COOKIE_KEY
 from tests.push_service import new_browser
@@ -160,9 +160,9 @@ def test_all_of_identity_opens_with_the_new_key_alone(driver):
         driver.issuer(session).subjects.seen_by(Client("p", "P", subject_type="pairwise", sector="p.example"), subject)
         upstreams.add_upstream(driver.tx(session), KINDS["openid"], "sealed", LABEL, SETTINGS)
         arrived = Arrival(Answer("sealed", Person("p-1"), driver.now), Why.NEW, "web", "/", None)
-        arrivals.ask(driver.tx(session), arrived)
-        offices.save_rules(driver.tx(session), "sealed", Rules(()), has_list=False)
-        offices.take_post(driver.tx(session), "sealed", Person("p-1", groups=("1",), renewal="token"), subject)
+        pending_upstream_logins.ask(driver.tx(session), arrived)
+        role_sync.save_rules(driver.tx(session), "sealed", Rules(()), has_list=False)
+        role_sync.take_post(driver.tx(session), "sealed", Person("p-1", groups=("1",), renewal="token"), subject)
         session.execute(
             update(office_posts).where(office_posts.c.subject == subject).values(sign_out_hint=office_posts.c.renewal)
         )
@@ -171,7 +171,7 @@ def test_all_of_identity_opens_with_the_new_key_alone(driver):
         )
         email, phone = f"{uuid.uuid4().hex}@example.org", f"137{uuid.uuid4().int % 10**8:08}"
         registration.begin_registration(driver.tx(session), email, phone, "en")
-        own_data.get_personal_data(driver.tx(session))
+        personal_data_export.get_personal_data(driver.tx(session))
     log_seal = IdentitySeal(COOKIE_KEY, access_log.PURPOSE)
     access_log.seal_new_entries(driver.database, log_seal)
     retention.prune(driver.database, log_seal, 3, driver.now.replace(year=driver.now.year + 20, day=1))
@@ -212,9 +212,9 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
             ),
             {"subscription": subscription, "secret": old.close(b"new"), "former": old.close(b"old")},
         )
-        drafts.insert(session, seal_by(seals.DRAFTS, COOKIE_KEY), draft)
+        drafts.insert(session, seal_by(encryption.DRAFTS, COOKIE_KEY), draft)
         file = str(uuid.uuid4())
-        name = seal_by(seals.FILES, COOKIE_KEY).close(b"lease.pdf", file.encode())
+        name = seal_by(encryption.FILES, COOKIE_KEY).close(b"lease.pdf", file.encode())
         session.execute(
             text(
                 "INSERT INTO attachments"
@@ -224,7 +224,7 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
             {"id": file, "name": name, "now": NOW},
         )
         result = str(uuid.uuid4())
-        content = seal_by(seals.RESULTS, COOKIE_KEY).close(b"{}", result.encode())
+        content = seal_by(encryption.RESULTS, COOKIE_KEY).close(b"{}", result.encode())
         session.execute(
             text(
                 "INSERT INTO cases (number, item, item_version, department, region, kind, applicant, channel,"
@@ -241,25 +241,25 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
             ),
             {"id": result, "now": NOW, "content": content},
         )
-        address = seal_by(seals.ADDRESSES, COOKIE_KEY).close(b"{}", result.encode())
+        address = seal_by(encryption.ADDRESSES, COOKIE_KEY).close(b"{}", result.encode())
         session.execute(text("INSERT INTO case_addresses VALUES (:id, :content)"), {"id": result, "content": address})
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)
         evidence.insert(session, fetched)
-        evidence.save_content(session, seal_by(seals.EVIDENCE, COOKIE_KEY), fetched.id, Content())
+        evidence.save_content(session, seal_by(encryption.EVIDENCE, COOKIE_KEY), fetched.id, Content())
         registry = Registry(owner, owner, False, "https://r.example", "us", ("household-register",))
         registries.save_registry(session, registry, NOW)
         asked = Asked(
             str(uuid.uuid4()), fetched.id, result, 1, registry, "household-register", "i", 0, {"id_number": "1"}
         )
-        registries.add_question(session, seal_by(seals.QUESTIONS, COOKIE_KEY), asked, NOW, NOW)
+        registries.add_question(session, seal_by(encryption.QUESTIONS, COOKIE_KEY), asked, NOW, NOW)
         compared = (Compared("a", "b", Outcome.DIFFERS, "1", "2"),)
-        checking.note(session, seal_by(seals.EVIDENCE, COOKIE_KEY), fetched.id, compared, "so", NOW)
+        form_comparison.note(session, seal_by(encryption.EVIDENCE, COOKIE_KEY), fetched.id, compared, "so", NOW)
     require_change(cases_database, COVERED["cases"], seal_by)
 
     # a page that shows one of these values still works without the key, and can say what is lost
     with cases_database.transaction() as session:
-        assert drafts.load(session, seal_by(seals.DRAFTS, NEW_KEY), draft.id, "a").is_lost
-        assert attachments.load(session, seal_by(seals.FILES, NEW_KEY), file).name == ""
-        assert results.load_newest(session, seal_by(seals.RESULTS, NEW_KEY), result)[1].is_lost
-        assert evidence.load(session, seal_by(seals.EVIDENCE, NEW_KEY), fetched.id)[1].is_lost
-        assert checking.reasons_of(session, seal_by(seals.EVIDENCE, NEW_KEY), [fetched]) == {fetched.id: ""}
+        assert drafts.load(session, seal_by(encryption.DRAFTS, NEW_KEY), draft.id, "a").is_lost
+        assert attachments.load(session, seal_by(encryption.FILES, NEW_KEY), file).name == ""
+        assert results.load_newest(session, seal_by(encryption.RESULTS, NEW_KEY), result)[1].is_lost
+        assert evidence.load(session, seal_by(encryption.EVIDENCE, NEW_KEY), fetched.id)[1].is_lost
+        assert form_comparison.reasons_of(session, seal_by(encryption.EVIDENCE, NEW_KEY), [fetched]) == {fetched.id: ""}

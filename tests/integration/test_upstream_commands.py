@@ -13,7 +13,7 @@ from cli.doctor import external_logins
 from cli.doctor.dependency_reports import Sight
 from services.identity.accounts.roles import Post
 from services.identity.upstreams import commands, store
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 from tests.integration.openid_office import command, provider
 from tests.support.identity.external_login_settings import RELEASED
 from tests.support.identity.offices import OFFICER, office

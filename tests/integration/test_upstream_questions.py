@@ -18,13 +18,13 @@ from chassis.runtime.rpc_over_http import PATH
 from chassis.util import clock, request_context
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
-from services.identity.limits.domain import SIGN_IN_ADDRESS
-from services.identity.persons import register_elsewhere
+from services.identity.login import by_upstream
+from services.identity.login.browser_session import Browser
+from services.identity.persons import registry_use_cases
+from services.identity.rate_limits.domain import SIGN_IN_ADDRESS
 from services.identity.settings import IdentitySettings
-from services.identity.signing_in import by_upstream
-from services.identity.signing_in.browser import Browser
-from services.identity.upstreams import asker, asking, commands, looks
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams import commands, http_client, request_handler, trial_sign_in
+from services.identity.upstreams.providers.registry import KINDS
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import BASE, COOKIE_KEY
 from tests.json_server import JsonServer
@@ -156,7 +156,7 @@ def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, log
 
 
 def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, login, monkeypatch):
-    for module in (asker, asking):
+    for module in (request_handler, http_client):
         monkeypatch.setattr(module, "SECONDS", SLOW)
     states = [leave(process, login) for _ in range(20)]
     login.hangs = threading.Event()
@@ -170,7 +170,7 @@ def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, log
 
 def test_who_waits_for_a_login_that_hangs_is_told_that_it_is_slow(process, login, monkeypatch):
     states = [leave(process, login) for _ in range(20)]
-    monkeypatch.setattr(asker, "SECONDS", 2.0)
+    monkeypatch.setattr(request_handler, "SECONDS", 2.0)
     login.hangs = threading.Event()
     with ThreadPoolExecutor(len(states)) as pool:
         outcomes = list(pool.map(lambda at: come_back(process, at), states))
@@ -184,7 +184,7 @@ def test_a_closed_login_is_for_operators_with_a_link_only(process, login):
         commands.set_open(d.tx(session), "login", is_open=False)
     with pytest.raises(NotFound):
         process.ask("leave", "login", "en", False)
-    link = looks.make_link(d.keys, BASE, "login", d.now)
+    link = trial_sign_in.make_link(d.keys, BASE, "login", d.now)
     (look,) = parse_qs(urlsplit(link).query)["look"]
     state = leave(process, login, look=look)
     assert ["subject", "person-1"] in come_back(process, state, look=look)["arrived"]
@@ -216,26 +216,26 @@ def settings_with(url: str | None) -> IdentitySettings:
 def test_the_register_is_asked_by_the_other_process(process, register, signed_in):
     settings, number = settings_with(register.url), new_id_number()
     call = signed_in.as_call()
-    question = register_elsewhere.check_registry(call, settings, number, {})["question"]
+    question = registry_use_cases.check_registry(call, settings, number, {})["question"]
     assert number not in question
     answer = process.ask("check_person", question)["answer"]
     asked = {"question": question, "answer": answer}
     with pytest.raises(NotPermitted):
-        register_elsewhere.check_registry(
+        registry_use_cases.check_registry(
             signed_in.as_call(Actor(signed_in.register().subject, "web")), settings, None, asked
         )
-    assert register_elsewhere.check_registry(call, settings, None, asked) == {"outcome": "match", "level": 2}
+    assert registry_use_cases.check_registry(call, settings, None, asked) == {"outcome": "match", "level": 2}
 
 
 def test_without_an_answer_the_register_is_unavailable_and_nothing_can_be_invented(process, register, signed_in):
     settings, call = settings_with(register.url), signed_in.as_call()
     first, second = (
-        register_elsewhere.check_registry(call, settings, new_id_number(), {})["question"] for _ in range(2)
+        registry_use_cases.check_registry(call, settings, new_id_number(), {})["question"] for _ in range(2)
     )
     other = process.ask("check_person", second)["answer"]
     for answer in (None, "", "QUJD", other):
         asked = {"question": first, "answer": answer}
-        assert register_elsewhere.check_registry(call, settings, None, asked)["outcome"] == "unavailable"
+        assert registry_use_cases.check_registry(call, settings, None, asked)["outcome"] == "unavailable"
     with pytest.raises(ServiceUnavailable):
-        register_elsewhere.check_registry(call, settings, None, {"question": "QUJD", "answer": other})
+        registry_use_cases.check_registry(call, settings, None, {"question": "QUJD", "answer": other})
     assert process.ask("check_person", "QUJD") == {"answer": None}

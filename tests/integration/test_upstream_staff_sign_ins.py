@@ -10,8 +10,8 @@ import pytest
 from onehall.local.fakes.external_logins import Asked
 from onehall.local.fakes.wecom import Colleague
 from services.identity import store as identity_store
-from services.identity.staff.office_rules import read_rules
-from services.identity.upstreams import looks
+from services.identity.staff.role_mapping_rules import read_rules
+from services.identity.upstreams import trial_sign_in
 from services.identity.upstreams.base import Person
 from tests.integration.identity_driver import BASE
 from tests.integration.openid_office import OpenIdOffice, command, provider
@@ -35,7 +35,7 @@ def visit(process: Process, provider: OpenIdOffice, who: str, left: Any = None, 
 
 
 def trial_of(provider: OpenIdOffice) -> str:
-    return query_of(looks.make_link(provider.driver.keys, BASE, provider.name, provider.driver.now))["look"]
+    return query_of(trial_sign_in.make_link(provider.driver.keys, BASE, provider.name, provider.driver.now))["look"]
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ import psycopg2
 from contracts.topology import SERVICES
 from onehall.local import database
 from onehall.local.platform import Platform
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.command_line import run_command
 from tests.conftest import PORT, STATE
 from tests.people import People

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from html.parser import HTMLParser
 from typing import Any
 
-from services.cases import forms
+from services.cases import validation
 from tests.unit.gateway_fakes import CASE, ITEM, Door, documents_of
 
 KEY = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
@@ -47,8 +47,8 @@ class KeptDraft:
         return self.save(draft, self.item["code"], {}, 0) | {"id": draft}
 
     def read(self, *_: Any) -> dict[str, Any]:
-        validator = forms.validator(self.item["form"])
-        faults = forms.faults_in(forms.only_asked(self.form, validator), validator)
+        validator = validation.validator(self.item["form"])
+        faults = validation.faults_in(validation.only_asked(self.form, validator), validator)
         draft = self.draft | {"form": dict(self.form)}
         return {"draft": draft, "item": self.item, "documents": self.documents, "faults": faults}
 

@@ -17,16 +17,16 @@ from gateway.http import server
 from gateway.i18n import CATALOGUES
 from gateway.problems import sentence
 from gateway.web import csrf
-from services.cases import forms
+from services.cases import validation
 from services.cases.attachments import domain as attachments
+from services.cases.casework import notes
 from services.cases.drafts.domain import MOST_DRAFTS
-from services.cases.handling import notes
-from services.cases.lists import assigning, export
+from services.cases.lists import bulk_assignment, export
 from services.cases.progress.codes import PROGRESS_ADDRESS, PROGRESS_CASE
-from services.cases.results.limits import RESULT_DOWNLOAD, VERIFY_ADDRESS
+from services.cases.results.rate_limits import RESULT_DOWNLOAD, VERIFY_ADDRESS
 from services.cases.subscriptions import domain as subscriptions
-from services.identity.limits import domain as rates
-from services.rating.messages.writing import WRITING
+from services.identity.rate_limits import domain as rates
+from services.rating.messages.submission import WRITING
 from services.rating.pictures.commands import SENDING
 from tests.support.repository import ROOT
 from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
@@ -37,11 +37,11 @@ PIXELS = (type_detection.MOST_PIXELS_SENT // MILLION, type_detection.MOST_PIXELS
 ROWS: dict[str, tuple[int | Rule, ...]] = {
     "body, without files": (csrf.MAX_BODY,),
     "headers": (csrf.MAX_HEADERS // KB, server.MAX_BESIDE_BODY // KB),
-    "a form, a draft's answers, or `granted`": (forms.MAX_BYTES // KB, forms.MAX_BYTES, forms.MAX_DEPTH),
+    "a form, a draft's answers, or `granted`": (validation.MAX_BYTES // KB, validation.MAX_BYTES, validation.MAX_DEPTH),
     "drafts of a person": (MOST_DRAFTS,),
-    "a `note`": (forms.MAX_NOTE,),
+    "a `note`": (validation.MAX_NOTE,),
     "internal notes on a case": (notes.MOST,),
-    "one assignment": (assigning.MOST, assigning.MOST_COLLEAGUES),
+    "one assignment": (bulk_assignment.MOST, bulk_assignment.MOST_COLLEAGUES),
     "one CSV export": (export.MOST_ROWS,),
     "a file": (files.MAX_BYTES // MB,),
     "a picture, which is made smaller": (files.MAX_SENT // MB, conversion.MOST_PAGES, *PIXELS),
@@ -79,23 +79,26 @@ def test_the_guide_has_the_limits_of_the_code() -> None:
     guide = (ROOT / "docs/api.md").read_text()
     table = dict(re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", guide, re.MULTILINE))
     expected = {row: {each.burst if isinstance(each, Rule) else each for each in ROWS[row]} for row in ROWS}
-    assert input_limits.MAX_DEPTH == forms.MAX_DEPTH
+    assert input_limits.MAX_DEPTH == validation.MAX_DEPTH
     assert [row for row in ROWS if not expected[row] <= numbers_in(table[row])] == []
 
 
 def test_the_text_of_a_fault_names_the_limit_in_every_language() -> None:
     too_large = refusal(FileRefused("too-large"), {"types": ["pdf"], "extension": "pdf", "most_bytes": 7 * MB})
     faults = [
-        (forms.fault("", "maxBytes", forms.MAX_BYTES), {forms.MAX_BYTES, forms.MAX_BYTES // KB}),
-        (forms.fault("", "maxDepth", forms.MAX_DEPTH), {forms.MAX_DEPTH}),
+        (validation.fault("", "maxBytes", validation.MAX_BYTES), {validation.MAX_BYTES, validation.MAX_BYTES // KB}),
+        (validation.fault("", "maxDepth", validation.MAX_DEPTH), {validation.MAX_DEPTH}),
         (too_large.faults[0], {7}),
-        (forms.fault("", "file", "too-large"), {files.MAX_BYTES // MB, files.MAX_SENT // MB, conversion.MOST_PAGES}),
-        (forms.fault("", "file", "zip-bomb"), set(UNPACKED)),
-        (forms.fault("", "file.parts", attachments.MOST_PARTS), {attachments.MOST_PARTS}),
+        (
+            validation.fault("", "file", "too-large"),
+            {files.MAX_BYTES // MB, files.MAX_SENT // MB, conversion.MOST_PAGES},
+        ),
+        (validation.fault("", "file", "zip-bomb"), set(UNPACKED)),
+        (validation.fault("", "file.parts", attachments.MOST_PARTS), {attachments.MOST_PARTS}),
     ]
     texts = [(sentence(fault, say), numbers) for fault, numbers in faults for say in CATALOGUES.values()]
     assert [text for text, numbers in texts if not numbers <= numbers_in(text)] == []
-    assert set(PIXELS) <= numbers_in(sentence(forms.fault("", "file", "image-size"), CATALOGUES["en"]))
+    assert set(PIXELS) <= numbers_in(sentence(validation.fault("", "file", "image-size"), CATALOGUES["en"]))
 
 
 @pytest.mark.parametrize(

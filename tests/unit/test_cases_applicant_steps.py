@@ -10,10 +10,10 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, VersionNeeded
-from services.cases.work import acting
-from services.cases.work.case import Case
-from services.cases.work.procedure import Procedure
-from services.cases.work.situation import Details
+from services.cases.workflow import actions
+from services.cases.workflow.action_context import Details
+from services.cases.workflow.case import Case
+from services.cases.workflow.procedure import Procedure
 from tests.support.cases.decisions import CLERK, NOW, OFFICER, filed
 
 APPLICANT = Actor(subject="alice", client="web")
@@ -33,12 +33,12 @@ PAID = procedure("apply>accept accept>correct,pay correct>accept pay>decide deci
 
 
 def begun(way: Procedure) -> Case:
-    return acting.in_first_step(acting.begun(filed(), way), way)
+    return actions.in_first_step(actions.begun(filed(), way), way)
 
 
 def act(case: Case, actor: Actor, name: str, way: Procedure = PAID, days: int = 0, **more: Any) -> Case:
     more = {"note": "because", "versions": None if actor is APPLICANT else "*"} | more
-    return acting.act(case, actor, name, at=NOW + timedelta(days=days), procedure=way, **more).case
+    return actions.act(case, actor, name, at=NOW + timedelta(days=days), procedure=way, **more).case
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_an_approval_comes_after_every_step(graph: str, steps: str) -> None:
         assert len(seen) < len(way.steps)
         seen.append(str(case.step).upper() if case.awaits_applicant else str(case.step))
         actor = APPLICANT if case.awaits_applicant else OFFICER
-        allowed = [*acting.allowed_actions(OFFICER, case, way)]
+        allowed = [*actions.allowed_actions(OFFICER, case, way)]
         name = next(each for each in ("approve", "accept", "finish_step") if each in allowed)
         case = act(case, actor, name, way, versions=[case.sequence])
     assert (" ".join(seen), case.decision) == (steps, "approved")
@@ -103,7 +103,7 @@ def test_an_officer_can_end_a_case_whose_applicant_never_confirms() -> None:
 @pytest.mark.parametrize("step", ["accept", "apply", None])
 def test_a_case_that_an_earlier_release_accepted_is_not_sent_back(step: str | None) -> None:
     running = replace(begun(PAID), status="accepted", step=step)
-    assert "finish_step" not in acting.allowed_actions(APPLICANT, running, PAID)
+    assert "finish_step" not in actions.allowed_actions(APPLICANT, running, PAID)
     assert act(running, OFFICER, "approve").decision == "approved"
 
 

@@ -10,11 +10,11 @@ from hypothesis import strategies as st
 
 from chassis.domain.calendars import Mainland, Override, Published, read_overrides
 from chassis.domain.working_days import LOCAL, WEEKDAYS, add_days, count_days, day_of, end_of
-from services.cases.work import clock
-from services.cases.work.acting import begun
-from services.cases.work.case import Case
-from services.cases.work.passing import pass_time
-from services.cases.work.procedure import CALENDAR, WORKING, standard
+from services.cases.workflow import deadlines
+from services.cases.workflow.actions import begun
+from services.cases.workflow.automatic_changes import pass_time
+from services.cases.workflow.case import Case
+from services.cases.workflow.procedure import CALENDAR, WORKING, standard
 
 MAINLAND = Mainland()
 PROCEDURE = replace(standard("civil-affairs"), promised_days=5, statutory_days=20)
@@ -33,7 +33,7 @@ def create_case(day, status="accepted", procedure=PROCEDURE, calendar=WEEKDAYS):
         kind="licence", applicant="alice", channel="web", submitted_at=at(day), updated_at=at(day), status=status,
     )  # fmt: skip
     step = procedure.step(None, status)
-    return replace(case, **clock.started(case, step, procedure, calendar, at(day)))
+    return replace(case, **deadlines.started(case, step, procedure, calendar, at(day)))
 
 
 @pytest.mark.parametrize(
@@ -75,12 +75,12 @@ def test_what_is_left_stays_however_often_a_case_stands(calendar, start, unit, l
         if stop > case.due_on:
             return
         due = case.due_on
-        standing = replace(case, status="suspended", **clock.stopped(case, procedure, calendar, at(stop)))
+        standing = replace(case, status="suspended", **deadlines.stopped(case, procedure, calendar, at(stop)))
         # the last day was not whole, so one day is left
         assert standing.promised_left == max(limit - running, 1) or unit == CALENDAR
-        assert clock.next_moment(standing, calendar) is None
+        assert deadlines.next_moment(standing, calendar) is None
         today = stop + timedelta(days=stood)
-        case = replace(standing, status="accepted", **clock.resumed(standing, procedure, calendar, at(today)))
+        case = replace(standing, status="accepted", **deadlines.resumed(standing, procedure, calendar, at(today)))
         assert case.due_on >= due
         assert count_days(calendar, today, case.due_on) >= 1, "there is always one whole working day"
         if stood == 0 and calendar.is_working(stop) and stop < due:
@@ -92,9 +92,11 @@ def test_standing_at_weekends_gains_no_day():
     friday, saturday, monday = date(2026, 3, 6), date(2026, 3, 7), date(2026, 3, 9)
     case = replace(create_case(date(2026, 2, 27)), promised_left=0, clock_from=friday, due_on=friday)
     for _ in range(3):
-        standing = replace(case, status="suspended", **clock.stopped(case, PROCEDURE, WEEKDAYS, at(case.clock_from)))
+        standing = replace(
+            case, status="suspended", **deadlines.stopped(case, PROCEDURE, WEEKDAYS, at(case.clock_from))
+        )
         assert standing.promised_left == 1
-        case = replace(standing, status="accepted", **clock.resumed(standing, PROCEDURE, WEEKDAYS, at(saturday)))
+        case = replace(standing, status="accepted", **deadlines.resumed(standing, PROCEDURE, WEEKDAYS, at(saturday)))
         assert case.due_on == monday
 
 
@@ -103,9 +105,9 @@ def test_a_suspension_forgives_nothing(start, limit, late, stood):
     procedure = replace(PROCEDURE, promised_days=limit)
     case = create_case(start, procedure=procedure)
     stop = case.due_on + timedelta(days=late)
-    standing = replace(case, status="suspended", **clock.stopped(case, procedure, WEEKDAYS, at(stop)))
+    standing = replace(case, status="suspended", **deadlines.stopped(case, procedure, WEEKDAYS, at(stop)))
     today = stop + timedelta(days=stood)
-    resumed = replace(standing, status="accepted", **clock.resumed(standing, procedure, WEEKDAYS, at(today)))
+    resumed = replace(standing, status="accepted", **deadlines.resumed(standing, procedure, WEEKDAYS, at(today)))
     assert resumed.due_on < today
 
 
@@ -118,7 +120,7 @@ def test_whenever_the_clock_is_looked_at_everything_is_told_once_and_in_order(st
         while change := pass_time(case, now, procedure=PROCEDURE):
             told += change.events
             case = change.case
-        moment = clock.next_moment(case, WEEKDAYS)
+        moment = deadlines.next_moment(case, WEEKDAYS)
         assert moment is None or moment > now
     words = [(event.type, getattr(event, "limit", getattr(event, "level", None))) for event in told]
     assert len(words) == len(set(words))
@@ -147,31 +149,35 @@ def test_an_unassigned_case_that_nobody_takes_up_is_escalated():
 @given(calendars, days, st.integers(0, 10), st.integers(1, 10))
 def test_officers_are_warned_in_the_morning_of_the_last_working_day_before_others_are_told(calendar, start, late, more):
     case = create_case(start, calendar=calendar)
-    rules = clock.Rules(escalations=(clock.Escalation(late, "officer"), clock.Escalation(late + more, "supervisor")))
-    begins = clock.last_day_begins(case, calendar, rules)
+    rules = deadlines.Rules(
+        escalations=(deadlines.Escalation(late, "officer"), deadlines.Escalation(late + more, "supervisor"))
+    )
+    begins = deadlines.last_day_begins(case, calendar, rules)
     assert calendar.is_working(day_of(begins))
     told = end_of(day_of(begins))
-    stages = [clock.stage_reached(case, calendar, rules, at) for at in (told - timedelta(seconds=1), told)]
-    assert stages == [clock.OVERDUE + 1, clock.OVERDUE + 2]
+    stages = [deadlines.stage_reached(case, calendar, rules, at) for at in (told - timedelta(seconds=1), told)]
+    assert stages == [deadlines.OVERDUE + 1, deadlines.OVERDUE + 2]
     only_officers = replace(rules, escalations=rules.escalations[:1])
-    assert clock.last_day_begins(case, calendar, only_officers) is None
+    assert deadlines.last_day_begins(case, calendar, only_officers) is None
 
 
 def test_an_answer_before_midnight_leaves_the_next_working_day():
     tuesday, thursday, friday = (date(2026, 3, day) for day in (10, 12, 13))
     asked = replace(create_case(date(2026, 3, 3)), due_on=tuesday, statutory_due_on=tuesday)
-    asked = replace(asked, status="correction_requested", **clock.stopped(asked, PROCEDURE, WEEKDAYS, at(tuesday, 9)))
+    asked = replace(
+        asked, status="correction_requested", **deadlines.stopped(asked, PROCEDURE, WEEKDAYS, at(tuesday, 9))
+    )
     evening = at(thursday, 23)
-    corrected = replace(asked, status="accepted", **clock.resumed(asked, PROCEDURE, WEEKDAYS, evening))
+    corrected = replace(asked, status="accepted", **deadlines.resumed(asked, PROCEDURE, WEEKDAYS, evening))
     assert (corrected.due_on, corrected.statutory_due_on) == (friday, friday)
     assert pass_time(corrected, end_of(thursday), procedure=PROCEDURE).events[0].type == "case.due-soon"
 
 
 def test_a_late_case_is_not_escalated_on_the_day_on_which_its_applicant_answers():
-    late = replace(create_case(MONDAY), due_on=MONDAY, due_stage=clock.OVERDUE)
+    late = replace(create_case(MONDAY), due_on=MONDAY, due_stage=deadlines.OVERDUE)
     tuesday, friday = (date(2026, 3, day) for day in (3, 6))
-    asked = replace(late, status="correction_requested", **clock.stopped(late, PROCEDURE, WEEKDAYS, at(tuesday)))
-    corrected = replace(asked, status="accepted", **clock.resumed(asked, PROCEDURE, WEEKDAYS, at(friday, 23)))
+    asked = replace(late, status="correction_requested", **deadlines.stopped(late, PROCEDURE, WEEKDAYS, at(tuesday)))
+    corrected = replace(asked, status="accepted", **deadlines.resumed(asked, PROCEDURE, WEEKDAYS, at(friday, 23)))
     assert pass_time(corrected, end_of(friday), procedure=PROCEDURE) is None
     escalated = pass_time(corrected, end_of(date(2026, 3, 9)), procedure=PROCEDURE)
     assert [event.type for event in escalated.events] == ["case.escalated"]
@@ -213,7 +219,7 @@ def test_a_year_that_is_not_published_falls_back_and_is_known_later():
     case = create_case(start, calendar=MAINLAND)
     assert case.is_due_tentative
     known = Mainland(Override(years=frozenset({2099, 2100}), off=frozenset({date(2099, 12, 28)})))
-    later = replace(case, **clock.counted_anew(case, PROCEDURE, known, at(start)))
+    later = replace(case, **deadlines.counted_anew(case, PROCEDURE, known, at(start)))
     assert (later.is_due_tentative, later.due_on) == (False, case.due_on + timedelta(days=1))
     assert (later.promised_left, later.clock_from) == (case.promised_left, case.clock_from)
 
@@ -253,7 +259,7 @@ MONDAY = date(2026, 3, 2)
 def test_a_limit_moves_with_the_calendar(today, calendar, due_on):
     case = create_case(MONDAY)
     assert case.due_on == date(2026, 3, 9)
-    assert clock.counted_anew(case, PROCEDURE, calendar, at(today))["due_on"] == due_on
+    assert deadlines.counted_anew(case, PROCEDURE, calendar, at(today))["due_on"] == due_on
 
 
 @pytest.mark.parametrize(
@@ -269,25 +275,25 @@ def test_a_limit_moves_with_the_calendar(today, calendar, due_on):
 def test_the_applicants_last_day_only_moves_later(days, calendar, last):
     asked = {"answer_by": date(2026, 3, 9), "answer_from": days and MONDAY, "answer_days": days}
     case = replace(create_case(MONDAY), status="correction_requested", clock_from=None, **asked)
-    assert clock.counted_anew(case, PROCEDURE, calendar, at(MONDAY))["answer_by"] == last
+    assert deadlines.counted_anew(case, PROCEDURE, calendar, at(MONDAY))["answer_by"] == last
 
 
 def test_a_case_is_due_soon_again_when_that_is_true_again():
-    told = replace(create_case(MONDAY), due_stage=clock.DUE_SOON)
+    told = replace(create_case(MONDAY), due_stage=deadlines.DUE_SOON)
     thursday = at(date(2026, 3, 5))
     off = Announced(off=[date(2026, 3, 4)])
-    assert clock.counted_anew(told, PROCEDURE, off, thursday)["due_stage"] == 0
-    assert "due_stage" not in clock.counted_anew(told, PROCEDURE, WEEKDAYS, thursday)
+    assert deadlines.counted_anew(told, PROCEDURE, off, thursday)["due_stage"] == 0
+    assert "due_stage" not in deadlines.counted_anew(told, PROCEDURE, WEEKDAYS, thursday)
 
 
 def test_a_limit_that_has_not_moved_is_not_due_soon_again():
-    told = replace(create_case(MONDAY), due_stage=clock.DUE_SOON)
+    told = replace(create_case(MONDAY), due_stage=deadlines.DUE_SOON)
     asked = replace(
-        told, status="correction_requested", **clock.stopped(told, PROCEDURE, WEEKDAYS, at(date(2026, 3, 6)))
+        told, status="correction_requested", **deadlines.stopped(told, PROCEDURE, WEEKDAYS, at(date(2026, 3, 6)))
     )
     wednesday = at(date(2026, 3, 11))
-    corrected = replace(asked, status="accepted", **clock.resumed(asked, PROCEDURE, WEEKDAYS, wednesday))
-    assert "due_stage" not in clock.counted_anew(corrected, PROCEDURE, WEEKDAYS, wednesday)
+    corrected = replace(asked, status="accepted", **deadlines.resumed(asked, PROCEDURE, WEEKDAYS, wednesday))
+    assert "due_stage" not in deadlines.counted_anew(corrected, PROCEDURE, WEEKDAYS, wednesday)
 
 
 def test_an_announced_day_overrides_the_library(tmp_path):
@@ -356,13 +362,13 @@ def test_an_answer_is_promised_for_a_working_day_and_the_limit_stays(filed, days
     procedure = replace(PROCEDURE, promised_days=days, unit=CALENDAR)
     case = create_case(date.fromisoformat(filed), procedure=procedure, calendar=MAINLAND)
     assert case.due_on == date.fromisoformat(ends)
-    assert clock.answer_day(case, MAINLAND, at(date.fromisoformat(today))) == date.fromisoformat(told)
+    assert deadlines.answer_day(case, MAINLAND, at(date.fromisoformat(today))) == date.fromisoformat(told)
 
 
 @given(calendars, days, st.integers(1, 90), st.integers(0, 120))
 def test_a_promised_answer_is_never_later_than_the_limit(calendar, day, count, later):
     case = create_case(day, procedure=replace(PROCEDURE, promised_days=count, unit=CALENDAR), calendar=calendar)
-    told = clock.answer_day(case, calendar, at(day + timedelta(days=later)))
+    told = deadlines.answer_day(case, calendar, at(day + timedelta(days=later)))
     assert day < told <= case.due_on
     assert calendar.is_working(told) or told == case.due_on
-    assert clock.answer_day(replace(case, clock_from=None), calendar, at(day)) is None
+    assert deadlines.answer_day(replace(case, clock_from=None), calendar, at(day)) is None

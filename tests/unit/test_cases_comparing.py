@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.cases.catalogue.script import to_simplified
-from services.cases.comparing import Method, Outcome, compare, differences, is_same
+from services.cases.catalogue.chinese_scripts import to_simplified
+from services.cases.evidence_comparison import Method, Outcome, compare, differences, is_same
 
 TEXTS = st.text(alphabet=st.sampled_from("王小明發髮发陈陳 aBc·1２/-　Ａß年月日.'’´é\u0301üo,–"), max_size=12)
 VALUES = st.one_of(TEXTS, st.none(), st.integers(), st.booleans(), st.floats(), st.lists(st.integers(), max_size=2))

@@ -5,8 +5,8 @@ from datetime import date
 
 import pytest
 
-from services.cases.catalogue.check import faults_of
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.validation.rules import faults_of
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.conditions.domain import HELD, NOT_HELD, TOO_EARLY, TOO_LATE, hindrances
 
 SAID = {"zh-Hans": "请等待", "zh-Hant": "請等待", "en": "Wait"}

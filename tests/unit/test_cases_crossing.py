@@ -7,12 +7,12 @@ import pytest
 from chassis.domain.places import BrokenPlaces
 from contracts.actors import Actor
 from contracts.errors import NotFiledHere
-from services.cases import commands, names
+from services.cases import code_labels, commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import contacts, domain, places
-from services.cases.work.acting import act, allowed_actions
-from services.cases.work.case import Case
+from services.cases.workflow.actions import act, allowed_actions
+from services.cases.workflow.case import Case
 
 PLACES = places.read()
 CATALOGUE = shipped()
@@ -188,12 +188,12 @@ def test_a_contact_that_cannot_be_shown_in_every_language_is_refused(wrong, tmp_
 
 
 def test_a_department_chooses_from_its_own_regions_and_their_halls():
-    found = names.list_places(PLACES, "market-regulation")
+    found = code_labels.list_places(PLACES, "market-regulation")
     assert (set(found["regions"]), set(found["halls"])) == ({"511602", "511603"}, {"civic-centre"})
     assert found["halls"]["civic-centre"]["en"] == "Civic Centre hall"
     # staff at a hall can choose from the places in its region
-    assert names.list_places(PLACES, "civil-affairs", "510104")["halls"].keys() == {"chengdu-centre"}
-    assert names.list_places(PLACES, "civil-affairs", "500103")["regions"].keys() == {"500103"}
+    assert code_labels.list_places(PLACES, "civil-affairs", "510104")["halls"].keys() == {"chengdu-centre"}
+    assert code_labels.list_places(PLACES, "civil-affairs", "500103")["regions"].keys() == {"500103"}
     # staff of a department without an office in the list may work everywhere
-    assert set(names.list_places(PLACES, "another")["halls"]) == set(PLACES.halls)
-    assert names.list_places(places.Places(), "another") == {"regions": {}, "halls": {}}
+    assert set(code_labels.list_places(PLACES, "another")["halls"]) == set(PLACES.halls)
+    assert code_labels.list_places(places.Places(), "another") == {"regions": {}, "halls": {}}

@@ -9,11 +9,11 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import ServiceError
-from services.cases.catalogue.files import shipped
-from services.cases.work import acting
-from services.cases.work.allowing import ANY_VERSION
-from services.cases.work.deciding import DECISIONS, acts_to
-from services.cases.work.procedure import Procedure
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.workflow import actions
+from services.cases.workflow.decision_path import DECISIONS, acts_to
+from services.cases.workflow.permissions import ANY_VERSION
+from services.cases.workflow.procedure import Procedure
 from tests.support.cases.decisions import CLERK, NOW, OFFICER, filed
 
 ELSEWHERE = replace(OFFICER, department="market-regulation")
@@ -89,7 +89,7 @@ def test_each_act_is_allowed_when_its_turn_comes(name: str, item: str) -> None:
     assert acts
     for act in acts:
         said: Any = {"at": NOW, "note": "because", "procedure": described.procedure, "versions": ANY_VERSION}
-        case = acting.act(case, officer, act, **said).case
+        case = actions.act(case, officer, act, **said).case
     assert case.decision == {"approve": "approved", "refuse": "refused"}[DECISIONS[name]]
 
 
@@ -110,4 +110,4 @@ def test_who_could_not_do_it_step_by_step_cannot_do_it_at_once(actor: Actor, cha
     assert acts_to("accept_and_approve", actor, case, SHORT) == []
     said: Any = {"at": NOW, "note": None, "procedure": SHORT}
     with pytest.raises(ServiceError):
-        acting.act(acting.act(case, actor, "accept", **said).case, actor, "approve", **said)
+        actions.act(actions.act(case, actor, "accept", **said).case, actor, "approve", **said)

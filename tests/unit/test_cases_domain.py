@@ -16,11 +16,12 @@ from contracts.errors import (
     ServiceError,
     VersionNeeded,
 )
-from services.cases.catalogue.files import shipped
-from services.cases.work import acting, passing, people, states
-from services.cases.work.procedure import Procedure
-from services.cases.work.situation import Details, Missing, Paper
-from services.cases.work.states import ACTIONS, BEFORE_CORRECTION, OPEN, RUNNING, SAME, STATUSES, TRANSITIONS
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.workflow import actions as acting
+from services.cases.workflow import automatic_changes, roles, states
+from services.cases.workflow.action_context import Details, Missing, Paper
+from services.cases.workflow.procedure import Procedure
+from services.cases.workflow.states import ACTIONS, BEFORE_CORRECTION, OPEN, RUNNING, SAME, STATUSES, TRANSITIONS
 from tests.support.cases.domain import AT, create_case
 
 CATALOGUE = shipped()
@@ -150,7 +151,7 @@ def test_correct_returns_to_the_status_before(before):
 
 def test_another_department_may_do_nothing():
     with pytest.raises(NotFound):
-        people.require_visible(FOREIGN_OFFICER, create_case())
+        roles.require_visible(FOREIGN_OFFICER, create_case())
     for action in (*ACTIONS, "nonsense"):
         with pytest.raises(NotPermitted):
             act(create_case(), FOREIGN_OFFICER, action)
@@ -160,7 +161,7 @@ def test_another_department_may_do_nothing():
 @pytest.mark.parametrize("actor", [STRANGER, FOREIGN_PROGRAM, UNSCOPED_PROGRAM, ANONYMOUS])
 def test_a_case_is_not_there_for_others(actor):
     with pytest.raises(NotFound):
-        people.require_visible(actor, create_case())
+        roles.require_visible(actor, create_case())
     with pytest.raises(NotFound):
         act(create_case(), actor, "nonsense")
     assert acting.allowed_actions(actor, create_case()) == []
@@ -177,7 +178,7 @@ def test_a_clerk_acts_at_the_counter_whichever_client_they_use():
 
 @pytest.mark.parametrize("actor", [CITIZEN, CLERK, OFFICER, PROGRAM])
 def test_a_case_is_visible_to_whom_it_concerns(actor):
-    people.require_visible(actor, create_case())
+    roles.require_visible(actor, create_case())
 
 
 @pytest.mark.parametrize(
@@ -261,7 +262,7 @@ def test_allowed_actions(actor, status, actions):
 @pytest.mark.parametrize("actor", [PROGRAM, ANONYMOUS])
 def test_an_applicant_is_a_person(actor):
     with pytest.raises(NotPermitted):
-        people.applicant_of(actor)
+        roles.applicant_of(actor)
 
 
 def test_a_rating_joins_the_history():
@@ -492,7 +493,7 @@ def tried(case, actor, action, note, now):
     """Try an action on a case, and return the changes that it makes. There are none if the action is refused."""
     if action == "time":
         changes = []
-        while change := passing.pass_time(changes[-1].case if changes else case, now, procedure=PROCEDURE):
+        while change := automatic_changes.pass_time(changes[-1].case if changes else case, now, procedure=PROCEDURE):
             changes.append(change)
         return changes
     try:

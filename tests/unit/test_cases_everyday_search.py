@@ -8,16 +8,16 @@ import yaml
 
 from chassis.domain import service_referrals
 from chassis.domain.places import BrokenPlaces
-from services.cases.catalogue import files, listing
+from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.model import Catalogue, Filter
-from services.cases.catalogue.search import meanings
+from services.cases.catalogue.search import query_synonyms
 from tests.support.repository import ROOT
 
 TYPED = yaml.safe_load((ROOT / "tests/unit/everyday_queries.yaml").read_text(encoding="utf-8"))
 NOT_FOUND = set(TYPED.pop("not_found"))
 HONEST = TYPED.pop("honest")
 FOUND = [each for group in TYPED.values() for each in group if each["typed"] not in NOT_FOUND]
-CATALOGUE = Catalogue(files.shipped().all(), elsewhere=service_referrals.read())
+CATALOGUE = Catalogue(yaml_loader.shipped().all(), elsewhere=service_referrals.read())
 
 
 def search(q, catalogue=CATALOGUE, cursor=None, limit=None):
@@ -55,7 +55,7 @@ def test_most_of_what_is_right_is_not_doubted():
 @pytest.mark.parametrize("q", ["个体户注销", "营业执照丢了", "孩子户口迁出", "close my shop"])
 def test_who_wants_to_end_or_replace_something_is_not_led_to_getting_it(q):
     """The items here issue things. They neither replace lost ones nor close a business."""
-    only_here = Catalogue(files.shipped().all())
+    only_here = Catalogue(yaml_loader.shipped().all())
     answer = search(q, only_here)
     assert answer["items"]
     assert answer["uncertain"]
@@ -92,7 +92,7 @@ def test_further_pages_have_services_only():
 
 
 def test_an_everyday_word_has_one_meaning():
-    read = yaml.safe_load((Path(meanings.__file__).parent / "meanings.yaml").read_text(encoding="utf-8"))
+    read = yaml.safe_load((Path(query_synonyms.__file__).parent / "meanings.yaml").read_text(encoding="utf-8"))
     words = [word for line in read.values() for word in line]
     assert len(words) == len(set(words))
 

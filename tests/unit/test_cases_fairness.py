@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from services.cases.catalogue.files import shipped
-from services.cases.fairness.comparing import compare
-from services.cases.fairness.domain import Sums, groups_of
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.reports.fairness.comparison import compare
+from services.cases.reports.fairness.domain import Sums, groups_of
 
 FORM = {
     "properties": {

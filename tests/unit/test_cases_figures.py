@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.cases.statistics.figures import NAMES, counts_of, percentile, times_of
+from services.cases.reports.statistics.calculations import NAMES, counts_of, percentile, times_of
 
 
 def row(event="case.approved", days=3, kept=0, count=1):

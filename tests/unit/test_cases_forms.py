@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from contracts.errors import InvalidInput
-from services.cases import forms
+from services.cases import validation
 
 SCHEMA = {
     "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -23,19 +23,21 @@ SCHEMA = {
     "if": {"required": ["post"], "properties": {"post": {"const": True}}},
     "then": {"required": ["postal_code"]},
 }
-VALIDATOR = forms.compile_schema(SCHEMA)
+VALIDATOR = validation.compile_schema(SCHEMA)
 GOOD = {"name": "张晓兰", "born": "1990-02-28"}
 
 
 def faults_of(form):
     with pytest.raises(InvalidInput) as refusal:
-        forms.require_valid(form, VALIDATOR)
+        validation.require_valid(form, VALIDATOR)
     return refusal.value.faults
 
 
 def test_a_valid_form_is_given_in_its_one_canonical_form():
-    assert forms.require_valid(GOOD, VALIDATOR) == '{"born":"1990-02-28","name":"张晓兰"}'
-    assert forms.require_valid(dict(reversed(GOOD.items())), VALIDATOR) == forms.require_valid(GOOD, VALIDATOR)
+    assert validation.require_valid(GOOD, VALIDATOR) == '{"born":"1990-02-28","name":"张晓兰"}'
+    assert validation.require_valid(dict(reversed(GOOD.items())), VALIDATOR) == validation.require_valid(
+        GOOD, VALIDATOR
+    )
 
 
 def test_every_fault_is_named_with_its_place():
@@ -71,7 +73,7 @@ def test_text_that_no_database_takes(text):
     assert faults_of(GOOD | {"name": text})[0]["pointer"] == "/form/name"
     assert faults_of(GOOD | {text: "value"})[0]["pointer"] == "/form"
     with pytest.raises(InvalidInput):
-        forms.require_text(text, "/note", 10)
+        validation.require_text(text, "/note", 10)
 
 
 @pytest.mark.parametrize("number", [float("nan"), float("inf")])
@@ -88,12 +90,12 @@ def test_a_form_too_deep():
 
 def test_a_form_too_large():
     assert faults_of(GOOD | {"name": "张" * 30_000}) == [
-        {"pointer": "/form", "rule": "maxBytes", "value": forms.MAX_BYTES}
+        {"pointer": "/form", "rule": "maxBytes", "value": validation.MAX_BYTES}
     ]
 
 
 def test_faults_are_no_flood():
-    assert len(faults_of({f"field{number}": 1 for number in range(1_000)})) == forms.MAX_FAULTS
+    assert len(faults_of({f"field{number}": 1 for number in range(1_000)})) == validation.MAX_FAULTS
 
 
 ANY_JSON = st.recursive(
@@ -106,7 +108,7 @@ ANY_JSON = st.recursive(
 @given(ANY_JSON | st.dictionaries(st.sampled_from(sorted(SCHEMA["properties"])), ANY_JSON))
 def test_any_form_is_taken_or_refused_with_faults_that_can_be_sent(form):
     if VALIDATOR.is_valid(form):
-        assert json.loads(forms.require_valid(form, VALIDATOR)) == form
+        assert json.loads(validation.require_valid(form, VALIDATOR)) == form
     else:
         faults = faults_of(form)
         assert faults
@@ -115,13 +117,13 @@ def test_any_form_is_taken_or_refused_with_faults_that_can_be_sent(form):
 
 @pytest.mark.parametrize(("text", "kept"), [(None, None), ("  ", None), (" a ", "a")])
 def test_require_text(text, kept):
-    assert forms.require_text(text, "/note", 10) == kept
+    assert validation.require_text(text, "/note", 10) == kept
 
 
 @pytest.mark.parametrize(("text", "rule"), [("a" * 11, "maxLength"), (5, "type")])
 def test_text_that_is_refused(text, rule):
     with pytest.raises(InvalidInput) as refusal:
-        forms.require_text(text, "/note", 10)
+        validation.require_text(text, "/note", 10)
     assert (refusal.value.faults[0]["pointer"], refusal.value.faults[0]["rule"]) == ("/note", rule)
 
 
@@ -141,10 +143,10 @@ def test_text_that_is_refused(text, rule):
     ],
 )
 def test_citizen_id(value, right):
-    assert forms.is_citizen_id(value) is right
+    assert validation.is_citizen_id(value) is right
 
 
-DOCUMENTS = forms.compile_schema(
+DOCUMENTS = validation.compile_schema(
     {
         "type": "object",
         "properties": {
@@ -166,7 +168,7 @@ DOCUMENTS = forms.compile_schema(
     ],
 )
 def test_the_number_of_a_document_is_of_the_kind_that_is_said_and_else_a_citizen_s(form):
-    assert forms.require_valid(form, DOCUMENTS)
+    assert validation.require_valid(form, DOCUMENTS)
 
 
 @pytest.mark.parametrize(
@@ -180,12 +182,12 @@ def test_the_number_of_a_document_is_of_the_kind_that_is_said_and_else_a_citizen
 )
 def test_a_number_of_another_document_is_refused_by_what_is_wrong(form, expected):
     with pytest.raises(InvalidInput) as refusal:
-        forms.require_valid(form, DOCUMENTS)
+        validation.require_valid(form, DOCUMENTS)
     assert refusal.value.faults == [{"pointer": "/form/number", "rule": "format", "value": expected}]
 
 
 def test_a_pattern_admits_no_line_break_behind_its_end():
-    validator = forms.compile_schema({"properties": {"telephone": {"type": "string", "pattern": "^[0-9]+$"}}})
-    assert forms.require_valid({"telephone": "138"}, validator)
+    validator = validation.compile_schema({"properties": {"telephone": {"type": "string", "pattern": "^[0-9]+$"}}})
+    assert validation.require_valid({"telephone": "138"}, validator)
     with pytest.raises(InvalidInput):
-        forms.require_valid({"telephone": "138\n"}, validator)
+        validation.require_valid({"telephone": "138\n"}, validator)

@@ -13,11 +13,12 @@ from openpyxl.styles import Border, Font, Side
 from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
 from contracts.filters import is_part
-from services.cases.catalogue import importing, schema
+from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
+from services.cases.catalogue.data_import import item_lists
+from services.cases.catalogue.data_import.item_lists import BrokenList, read_list
+from services.cases.catalogue.data_import.table_reader import tables
 from services.cases.catalogue.departments import department_of
-from services.cases.catalogue.importing import BrokenList, read_list
-from services.cases.catalogue.script import to_simplified, to_traditional
-from services.cases.catalogue.sheets import tables
+from services.cases.catalogue.validation import item_rules
 from tests.official_lists import HEADER, as_csv, as_workbook, rows, saved
 
 
@@ -50,7 +51,7 @@ def test_a_row_becomes_a_signpost():
 
 def test_every_row_passes_the_schema_and_its_codes_go_into_a_routing_key():
     for item in read_list(as_csv(rows(50)), ()).items:
-        assert schema.faults_of(item | {"version": 1}) == []
+        assert item_rules.faults_of(item | {"version": 1}) == []
         assert all(is_part(item[part]) for part in ("code", "department", "region", "kind"))
 
 
@@ -470,9 +471,9 @@ def test_an_item_that_was_stored_without_its_zeros_is_recognised():
 
 
 def test_a_list_that_is_too_long_is_refused_before_any_row_is_checked(monkeypatch):
-    monkeypatch.setattr(importing, "MAX_ROWS", 3)
+    monkeypatch.setattr(item_lists, "MAX_ROWS", 3)
     assert len(read_list(as_csv(rows(3)) + "合计,3".encode(), ()).items) == 3
-    monkeypatch.setattr(importing, "_faults_of", None)
+    monkeypatch.setattr(item_lists, "_faults_of", None)
     assert faults_of(as_csv(rows(4))) == [(5, "more than 3 rows; split the list")]
 
 

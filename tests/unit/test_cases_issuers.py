@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from chassis.domain.places import BrokenPlaces
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import places
 from services.cases.cross_region.issuers import issuer_of
 

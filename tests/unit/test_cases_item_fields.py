@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from services.cases.catalogue import schema
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.result_fields import label_of
-from services.cases.catalogue.rewording import rules_of
+from services.cases.catalogue.rule_extraction import rules_of
+from services.cases.catalogue.validation import item_rules
+from services.cases.catalogue.yaml_loader import shipped
 
 ITEM = shipped().get("birth-registration").description
 SIGNPOST = {
@@ -37,19 +37,19 @@ def changed(description: dict[str, Any], place: str, value: Any) -> dict[str, An
 
 
 def places_of(description: dict[str, Any]) -> list[str]:
-    return [fault.place for fault in schema.faults_of(description)]
+    return [fault.place for fault in item_rules.faults_of(description)]
 
 
 @pytest.mark.parametrize("name", [*NEEDED_TO_BE_FOUND, *NEEDED_TO_FILE])
 def test_an_item_that_is_filed_here_says_everything(name: str) -> None:
-    reasons = [fault.reason for fault in schema.faults_of({key: ITEM[key] for key in ITEM if key != name})]
+    reasons = [fault.reason for fault in item_rules.faults_of({key: ITEM[key] for key in ITEM if key != name})]
     assert f"'{name}' is a required property" in reasons
 
 
 @pytest.mark.parametrize("name", NEEDED_TO_BE_FOUND)
 def test_a_signpost_says_who_offers_what(name: str) -> None:
-    assert schema.faults_of(SIGNPOST) == []
-    assert schema.faults_of({key: value for key, value in SIGNPOST.items() if key != name})
+    assert item_rules.faults_of(SIGNPOST) == []
+    assert item_rules.faults_of({key: value for key, value in SIGNPOST.items() if key != name})
 
 
 @pytest.mark.parametrize("part", ["form", "layout", "example"])
@@ -104,7 +104,7 @@ def test_a_signpost_is_said_in_both_scripts() -> None:
     ],
 )
 def test_what_it_says_is_one_of_what_may_be_said(place: str, value: Any) -> None:
-    assert schema.faults_of(ITEM) == []
+    assert item_rules.faults_of(ITEM) == []
     path = "".join(f"[{part}]" if part.isdecimal() else f".{part}" for part in place.split("."))
     assert any(found.startswith(f"${path}") for found in places_of(changed(ITEM, place, value)))
 
@@ -149,7 +149,7 @@ def test_a_question_whose_answer_is_known_is_a_strange_proof() -> None:
     unmarked = marked(PERMIT, **dict.fromkeys(PERMIT["form"]["properties"]))
     asked = "$.form.properties."
     assert places_of(unmarked) == [f"{asked}full_name", f"{asked}id_number", f"{asked}telephone"]
-    (fault,) = schema.faults_of(marked(PERMIT, telephone=None))
+    (fault,) = item_rules.faults_of(marked(PERMIT, telephone=None))
     assert "x-known: phone" in fault.reason
     assert all("x-known: phone" in text for text in fault.translations.values())
     assert len(set(fault.translations.values())) == len(fault.translations)
@@ -182,10 +182,10 @@ def test_an_answer_is_proved_by_a_document_of_the_item() -> None:
 
 def test_a_label_belongs_to_a_row_of_the_result_and_changes_no_rule() -> None:
     labelled = changed(ITEM, "result.labels", {"child_name": ITEM["name"]})
-    assert schema.faults_of(labelled) == []
+    assert item_rules.faults_of(labelled) == []
     assert rules_of(labelled) == rules_of(ITEM)
     for labels in ({"nothing": ITEM["name"]}, {"child_name": {"zh-Hans": "姓名"}}):
-        (fault,) = schema.faults_of(changed(ITEM, "result.labels", labels))
+        (fault,) = item_rules.faults_of(changed(ITEM, "result.labels", labels))
         assert fault.place.startswith("$.result.labels")
 
 

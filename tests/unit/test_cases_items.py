@@ -6,12 +6,13 @@ import yaml
 
 from contracts import identity_documents
 from contracts.errors import InvalidInput, NotFound
-from services.cases import forms
-from services.cases.catalogue import files, listing, schema
-from services.cases.catalogue.faults import BrokenCatalogue
-from services.cases.catalogue.files import shipped
+from services.cases import validation
+from services.cases.catalogue import listing, yaml_loader
+from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import Filter
 from services.cases.catalogue.publishing import digest, require_right
+from services.cases.catalogue.validation import item_rules
+from services.cases.catalogue.yaml_loader import shipped
 from services.identity.demo import DEPARTMENTS
 from tests.support.repository import ROOT
 
@@ -51,7 +52,7 @@ def load(tmp_path):
     def load_changed(description):
         path = tmp_path / "elderly-card.yaml"
         path.write_text(yaml.safe_dump(description, allow_unicode=True), encoding="utf-8")
-        changed = files.read_files([path])
+        changed = yaml_loader.read_files([path])
         others = [item.description for item in CATALOGUE.all() if item.code != "elderly-card"]
         require_right(changed, others)
         return changed[0]
@@ -60,13 +61,13 @@ def load(tmp_path):
 
 
 def test_the_quick_way_reads_the_same_items():
-    assert files.read_shipped() == files.read_folder()
+    assert yaml_loader.read_shipped() == yaml_loader.read_folder()
 
 
 def test_an_item_that_changes_gets_a_higher_version():
     """A platform ignores a change of an item if it has already published the same version."""
     golden = json.loads((ROOT / "tests/unit/published_items.json").read_text(encoding="utf-8"))
-    shipped_now = {each["code"]: [each["version"], digest(each).hex()] for each in files.read_folder()}
+    shipped_now = {each["code"]: [each["version"], digest(each).hex()] for each in yaml_loader.read_folder()}
     assert shipped_now == golden, "raise the version of what has changed, and enter it in published_items.json"
 
 
@@ -81,7 +82,7 @@ def test_each_item_is_offered_by_its_department(code):
 @pytest.mark.parametrize("code", CODES)
 def test_the_example_passes_its_own_schema(code):
     item = CATALOGUE.get(code)
-    forms.require_valid(item.description["example"], item.validator)
+    validation.require_valid(item.description["example"], item.validator)
 
 
 @pytest.mark.parametrize("code", CODES)
@@ -92,8 +93,8 @@ def test_the_example_passes_its_own_schema(code):
 def test_whoever_may_apply_can_name_the_telephone_that_they_have(code, number, kept):
     """The items in this test accept the documents of people who may have no ID number of the mainland."""
     item = CATALOGUE.get(code)
-    form = forms.as_meant(item.description["example"] | {"telephone": number}, item.validator)
-    forms.require_valid(form, item.validator)
+    form = validation.as_meant(item.description["example"] | {"telephone": number}, item.validator)
+    validation.require_valid(form, item.validator)
     assert form["telephone"] == kept
 
 
@@ -109,7 +110,7 @@ def test_a_name_that_an_account_may_have_fits_into_each_form(code):
 def test_a_name_is_one_line_of_what_people_type(name):
     item = CATALOGUE.get("residence-permit")
     with pytest.raises(InvalidInput) as refusal:
-        forms.require_valid(item.description["example"] | {"full_name": name}, item.validator)
+        validation.require_valid(item.description["example"] | {"full_name": name}, item.validator)
     assert [(each["pointer"], each["rule"]) for each in refusal.value.faults] == [("/form/full_name", "characters")]
 
 
@@ -123,7 +124,7 @@ def test_a_day_that_has_been_is_not_ahead():
         ("2026-02-30", "2026-03-04", set()),
     ):
         days = {"treated_on": treated, "discharged_on": discharged}
-        faults = [each for each in item.validator.iter_errors(example | days) if each.validator == forms.NOT_AFTER]
+        faults = [each for each in item.validator.iter_errors(example | days) if each.validator == validation.NOT_AFTER]
         assert {each.path[0] for each in faults} == late
 
 
@@ -133,7 +134,7 @@ def test_each_required_field_is_required(code):
     for field in item.description["form"]["required"]:
         example = {name: value for name, value in item.description["example"].items() if name != field}
         with pytest.raises(InvalidInput) as refusal:
-            forms.require_valid(example, item.validator)
+            validation.require_valid(example, item.validator)
         assert {"pointer": f"/form/{field}", "rule": "required", "value": True} in refusal.value.faults
 
 
@@ -371,10 +372,10 @@ def test_a_broken_item_does_not_load(description, load, broken, reason):
 def test_a_day_needs_no_quotes_and_a_file_that_is_nested_without_end_is_refused(tmp_path):
     path = tmp_path / "some-item.yaml"
     path.write_text("{code: some-item, example: {since: 2025-03-01, until: 2025-02-30}}", encoding="utf-8")
-    assert files.read_files([path])[0]["example"] == {"since": "2025-03-01", "until": "2025-02-30"}
+    assert yaml_loader.read_files([path])[0]["example"] == {"since": "2025-03-01", "until": "2025-02-30"}
     path.write_text("code: some-item\nname: " + "[" * 3_000 + "]" * 3_000, encoding="utf-8")
     with pytest.raises(BrokenCatalogue, match="nested too deeply"):
-        files.read_files([path])
+        yaml_loader.read_files([path])
 
 
 # for each item: the field of a person's number, the number of a document that the law accepts in place of an ID card,
@@ -397,10 +398,10 @@ def test_who_may_apply_applies_with_the_document_that_they_have(code):
     [(field, (number, other_kind, other))] = OTHER_DOCUMENTS[code].items()
     kind = field.replace("_number", "_document")
     recognized = identity_documents.recognized(number)
-    forms.require_valid(item.description["example"] | {kind: recognized[0], field: number}, item.validator)
+    validation.require_valid(item.description["example"] | {kind: recognized[0], field: number}, item.validator)
     for wrong, pointer in (({field: number}, field), ({kind: other_kind, field: other}, kind)):
         with pytest.raises(InvalidInput) as refusal:
-            forms.require_valid(item.description["example"] | wrong, item.validator)
+            validation.require_valid(item.description["example"] | wrong, item.validator)
         assert f"/form/{pointer}" in [fault["pointer"] for fault in refusal.value.faults]
 
 
@@ -409,9 +410,9 @@ def test_a_child_is_registered_with_the_parent_who_is_in_the_household_register(
     item = CATALOGUE.get(code)
     abroad = {"mother_id_document": "passport", "mother_id_number": "PRT CB481207"}
     father = {"register_with": "father", "father_name": "陈大伟", "father_id_number": "510229197106104410"}
-    forms.require_valid(item.description["example"] | abroad | father, item.validator)
+    validation.require_valid(item.description["example"] | abroad | father, item.validator)
     with pytest.raises(InvalidInput) as refusal:
-        forms.require_valid(item.description["example"] | abroad, item.validator)
+        validation.require_valid(item.description["example"] | abroad, item.validator)
     assert [fault["pointer"] for fault in refusal.value.faults] == ["/form/mother_id_document"]
 
 
@@ -426,5 +427,5 @@ def test_a_child_is_registered_with_the_parent_who_is_in_the_household_register(
 def test_a_restriction_that_cannot_work_is_a_fault(description, keywords, place):
     field = {"x-title": description["name"], "type": "string", "pattern": "^[0-9]+$", "maxLength": 10}
     description["result"]["granted"] = {"properties": {"sum": field | keywords}}
-    (fault,) = schema.faults_of(description)
+    (fault,) = item_rules.faults_of(description)
     assert f"$.result.granted.properties.sum.{place}" in str(fault)

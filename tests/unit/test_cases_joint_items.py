@@ -4,10 +4,10 @@ import copy
 
 import pytest
 
-from services.cases.catalogue import check
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.model import ServiceItem
-from services.cases.catalogue.parts import Part, asked_of, parts_of
+from services.cases.catalogue.validation import rules
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.joint.queries import differing_answers
 
 ITEMS = {item.code: item.description for item in shipped().all()}
@@ -20,7 +20,7 @@ def birth():
 
 def faults_of(birth, **changed):
     others = [changed.get(code, item) for code, item in ITEMS.items() if code != "birth"]
-    return [str(fault) for fault in check.faults_of([birth], others)]
+    return [str(fault) for fault in rules.faults_of([birth], others)]
 
 
 def test_what_is_shipped_is_right(birth):
@@ -142,7 +142,7 @@ def test_a_part_that_changes_under_a_joint_item_is_not_published_either():
     changed["layout"][0]["fields"].append("colour")
     changed["example"]["colour"] = "red"
     others = [item for code, item in ITEMS.items() if code != "newborn-insurance"]
-    assert any("requires colour" in str(fault) for fault in check.faults_of([changed], others))
+    assert any("requires colour" in str(fault) for fault in rules.faults_of([changed], others))
 
 
 def test_what_has_one_code_in_two_parts_is_one_paper(birth):

@@ -18,11 +18,11 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 
 from contracts.actors import Actor
 from contracts.errors import CaseChanged, ServiceError, VersionNeeded
-from services.cases.catalogue.files import shipped
-from services.cases.work import acting, passing
-from services.cases.work.case import Case
-from services.cases.work.procedure import Procedure
-from services.cases.work.situation import Details, Missing, Paper
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.workflow import actions, automatic_changes
+from services.cases.workflow.action_context import Details, Missing, Paper
+from services.cases.workflow.case import Case
+from services.cases.workflow.procedure import Procedure
 from tests.support.repository import ROOT
 
 ROW = re.compile(r"\| `([a-z_]+)` \| ([a-z, ]+) \| ([a-z_`, ]+) \| (`[a-z_]+`|stays|as before) \| (`case.+) \|")
@@ -157,8 +157,8 @@ class Life(RuleBasedStateMachine):
             filed_hall=FAR_HALL if is_far else None,
             papers="at-hall" if is_far else None,
         )
-        self.case = acting.begun(filed, procedure)
-        self.history = list(acting.submitted(self.case, CITIZEN).entries)
+        self.case = actions.begun(filed, procedure)
+        self.history = list(actions.submitted(self.case, CITIZEN).entries)
         self.asked, self.told, self.before_correction = 0, set(), ""
         self.begin_clock()
 
@@ -175,7 +175,7 @@ class Life(RuleBasedStateMachine):
     @rule(hours=st.sampled_from([0, 1, 7, 16, 24, 50, 120, 400]))
     def wait(self, hours: int) -> None:
         self.now += timedelta(hours=hours)
-        while change := passing.pass_time(self.case, self.now, procedure=self.procedure):
+        while change := automatic_changes.pass_time(self.case, self.now, procedure=self.procedure):
             (event,) = change.events
             assert event.type in OF_TIME
             assert change.actor.role == "system"
@@ -214,7 +214,7 @@ class Life(RuleBasedStateMachine):
         rule, most random actions would be refused, and the lives of cases would be short."""
         offered: dict[str, list[Actor]] = {}
         for actor in PEOPLE:
-            for action in acting.allowed_actions(actor, self.case, self.procedure):
+            for action in actions.allowed_actions(actor, self.case, self.procedure):
                 offered.setdefault(action, []).append(actor)
         # choose an action after which nothing more can happen in only a tenth of the lives
         names = sorted(offered, key=lambda action: (action == "withdraw", action))
@@ -227,7 +227,7 @@ class Life(RuleBasedStateMachine):
             assert done == (version != "old" and not needs), action
 
     def details(self, action: str, data: Any, *, right: bool = False) -> Details:
-        choices = acting.choices(self.case, self.procedure)
+        choices = actions.choices(self.case, self.procedure)
         soon = local(self.now) + timedelta(days=data.draw(st.integers(1 if right else -2, 9)))
         until = data.draw(st.sampled_from([None, soon]))
         match action:
@@ -254,15 +254,15 @@ class Life(RuleBasedStateMachine):
         wrong = [] if right else [None, self.case.department]
         if action == "transfer":
             return Details(to=data.draw(st.sampled_from([OTHER if self.case.department == HOME else HOME, *wrong])))
-        known = [*acting.choices(self.case, self.procedure)[action], *([] if right else ["nothing"])]
+        known = [*actions.choices(self.case, self.procedure)[action], *([] if right else ["nothing"])]
         return Details(papers=(Paper(data.draw(st.sampled_from(known)), "original"),))
 
     def attempt(self, actor: Actor, action: str, note: str | None, version: str, details: Details) -> bool:
         before = self.case
         read = {"this": [before.sequence], "any": "*", "old": [before.sequence - 1], "none": None}[version]
-        offered = action in acting.allowed_actions(actor, before, self.procedure)
+        offered = action in actions.allowed_actions(actor, before, self.procedure)
         try:
-            change = acting.act(
+            change = actions.act(
                 before, actor, action, at=self.now, note=note, details=details, versions=read, procedure=self.procedure
             )
         except ServiceError as error:
@@ -398,7 +398,7 @@ class Life(RuleBasedStateMachine):
     def rate(self, score: int) -> None:
         was_closed = any(event.type == "case.closed" for _, event in self.history)
         try:
-            change = acting.rate(self.case, score, channel="web", at=self.now)
+            change = actions.rate(self.case, score, channel="web", at=self.now)
         except ServiceError:
             assert self.case.status != "closed"
             return

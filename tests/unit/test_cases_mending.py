@@ -8,11 +8,11 @@ import pytest
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from services.cases.lists import wanted
+from services.cases.lists import filters
 from services.cases.lists.queries import scope_of
-from services.cases.mending.domain import Key, read_key
-from services.cases.mending.steps import slow_steps
-from services.cases.work.procedure import Procedure
+from services.cases.reports.findings.domain import Key, read_key
+from services.cases.reports.findings.slow_steps import slow_steps
+from services.cases.workflow.procedure import Procedure
 
 OFFICE = "civil-affairs"
 MONDAY = datetime(2026, 3, 2, 2, tzinfo=UTC)
@@ -108,9 +108,9 @@ def test_a_finding_is_found_by_its_name(said):
 
 def test_a_head_who_also_works_at_a_counter_lists_the_cases_of_a_finding():
     """Clerks see the cases of all departments, but a finding counts those of one."""
-    what = wanted.read({"found": "2026-11.slow.residence-permit.decide.staff"})
+    what = filters.read({"found": "2026-11.slow.residence-permit.decide.staff"})
     head = Actor(subject="head", client="web", roles=("clerk", "officer", "supervisor"), department=OFFICE)
     assert scope_of(head, what).columns == {"department": OFFICE}
-    assert scope_of(head, wanted.read({})).columns == {}
+    assert scope_of(head, filters.read({})).columns == {}
     with pytest.raises(NotPermitted):
         scope_of(Actor(subject="clerk", client="web", roles=("clerk",)), what)

@@ -1,8 +1,8 @@
 """`cases` has names for the codes that other services count, such as those of items and halls."""
 
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.code_labels import get_names
 from services.cases.cross_region.places import read
-from services.cases.names import get_names
 
 
 def test_codes_have_names_and_unknown_ones_are_left_out() -> None:

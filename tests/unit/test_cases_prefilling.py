@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from services.cases.catalogue import facts
-from services.cases.catalogue.facts import ACCOUNT, CASE, CERTIFICATE, Known, is_about, of_account, of_answers
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue import applicant_facts
+from services.cases.catalogue.applicant_facts import ACCOUNT, CASE, CERTIFICATE, Known, is_about, of_account, of_answers
 from services.cases.catalogue.model import ServiceItem
-from services.cases.prefilling.filling import fill
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.prefilling.form_fill import fill
 
 CATALOGUE = shipped()
 NUMBER = "11010519491231002X"
@@ -102,7 +102,7 @@ def test_a_day_that_is_ahead_is_left_out():
 
 
 def test_only_allowed_facts_are_filled_in():
-    answers = filled("residence-permit", allowed=facts.FOR_EVERY_CLIENT)
+    answers = filled("residence-permit", allowed=applicant_facts.FOR_EVERY_CLIENT)
     assert answers.keys() == {"full_name", "current_address"}
 
 
@@ -129,12 +129,18 @@ def test_a_case_for_somebody_else_says_nothing_about_the_applicant():
 def test_nothing_is_filled_in_without_a_mark():
     description = copy.deepcopy(CATALOGUE.get("residence-permit").description)
     for field in description["form"]["properties"].values():
-        field.pop(facts.MARK, None)
+        field.pop(applicant_facts.MARK, None)
     assert fill(ServiceItem(description), list(of_account(ACCOUNT_OF_LI)), {}, None) == {}
 
 
 def test_the_facts_of_the_rules_are_words_of_the_schema():
     schema = yaml.safe_load(Path("services/cases/catalogue/item-schema.yaml").read_text(encoding="utf-8"))
-    words = set(schema["$defs"]["field"]["properties"][facts.MARK]["enum"])
+    words = set(schema["$defs"]["field"]["properties"][applicant_facts.MARK]["enum"])
     (account,) = [dict(each.facts) for each in of_account(ACCOUNT_OF_LI | {"documents": []})]
-    assert {*account, facts.DOCUMENT, facts.ID_NUMBER, facts.BIRTH_DATE, *facts.FOR_EVERY_CLIENT} <= words
+    assert {
+        *account,
+        applicant_facts.DOCUMENT,
+        applicant_facts.ID_NUMBER,
+        applicant_facts.BIRTH_DATE,
+        *applicant_facts.FOR_EVERY_CLIENT,
+    } <= words

@@ -9,13 +9,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.cases.catalogue import proofs, steps
-from services.cases.catalogue.cycles import shortest_cycle
-from services.cases.catalogue.faults import BrokenCatalogue
-from services.cases.catalogue.files import shipped
-from services.cases.catalogue.papers import papers_of
-from services.cases.catalogue.proofs import ProofGraph
+from services.cases.catalogue.document_kinds import papers_of
+from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.publishing import require_right
+from services.cases.catalogue.validation import proofs, steps
+from services.cases.catalogue.validation.cycles import shortest_cycle
+from services.cases.catalogue.validation.proofs import ProofGraph
+from services.cases.catalogue.yaml_loader import shipped
 from tests.proof_graphs import chain, crossed, item, ring
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from services.cases.catalogue import readings
+from services.cases.catalogue import pinyin_readings
 
 TEXTS = ("", "abc", "A证1号，B", "老年人优待证", "银行 行人", "长大了去长安", "旅游 lüyou", "重庆市重点中学")
 
@@ -22,16 +22,16 @@ def test_characters_and_phrases_sound_as_in_pypinyin(known):
     from pypinyin import lazy_pinyin
 
     for text in (*TEXTS, *known, *map("".join, zip(known, known[7:], strict=False))):
-        assert readings.read(text) == lazy_pinyin(text), text
+        assert pinyin_readings.read(text) == lazy_pinyin(text), text
 
 
 def test_other_scripts_stay_in_one_piece():
-    assert readings.read("金 김민수") == ["jin", " 김민수"]
-    assert readings.read("ꆈꌠ证") == ["ꆈꌠ", "zheng"]
+    assert pinyin_readings.read("金 김민수") == ["jin", " 김민수"]
+    assert pinyin_readings.read("ꆈꌠ证") == ["ꆈꌠ", "zheng"]
 
 
 def test_pypinyin_itself_is_not_loaded():
     program = "import sys; from services.cases.catalogue import script; script.to_pinyin('证'); print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout.split()
-    assert "services.cases.catalogue.readings" in loaded
+    assert "services.cases.catalogue.pinyin_readings" in loaded
     assert "pypinyin" not in loaded

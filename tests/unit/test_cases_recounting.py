@@ -4,11 +4,11 @@ from dataclasses import replace
 from datetime import UTC, date, datetime
 
 from chassis.domain.working_days import WEEKDAYS
-from services.cases.work import clock, passing
-from services.cases.work.acting import begun
-from services.cases.work.case import Case
-from services.cases.work.procedure import WORKING, Procedure
-from services.cases.work.recounting import recount
+from services.cases.workflow import automatic_changes, deadlines
+from services.cases.workflow.actions import begun
+from services.cases.workflow.case import Case
+from services.cases.workflow.deadline_replay import recount
+from services.cases.workflow.procedure import WORKING, Procedure
 
 PROCEDURE = Procedure.of({"department": "roads", "promised_days": 3, "statutory_days": 20, "day_unit": WORKING})
 
@@ -39,28 +39,28 @@ class DayOff:
 
 
 def recounted(case, history, now, calendar=WEEKDAYS):
-    return recount(case, history, now, procedure=PROCEDURE, calendar=calendar, rules=clock.RULES)
+    return recount(case, history, now, procedure=PROCEDURE, calendar=calendar, rules=deadlines.RULES)
 
 
 def test_nobody_is_told_of_a_new_day_that_has_passed():
     """An event about it would also say in the figures that the case was not late."""
     former = replace(
-        FILED, clock_from=date(2026, 3, 12), promised_left=0, due_on=date(2026, 3, 12), due_stage=clock.OVERDUE
+        FILED, clock_from=date(2026, 3, 12), promised_left=0, due_on=date(2026, 3, 12), due_stage=deadlines.OVERDUE
     )
     history = [*CORRECTED, ("case.overdue", at(13, 8))]
     told = recounted(former, history, at(13)).events
     assert [event.due_on for event in told] == ["2026-03-13"]
     late = recounted(former, history, at(17))
-    assert (late.events, late.case.due_on, late.case.due_stage) == ((), date(2026, 3, 13), clock.OVERDUE)
+    assert (late.events, late.case.due_on, late.case.due_stage) == ((), date(2026, 3, 13), deadlines.OVERDUE)
 
 
 def test_a_case_that_was_called_overdue_too_early_is_called_so_when_it_is():
     former = replace(
-        FILED, status="accepted", clock_from=date(2026, 3, 2), due_on=date(2026, 3, 5), due_stage=clock.OVERDUE
+        FILED, status="accepted", clock_from=date(2026, 3, 2), due_on=date(2026, 3, 5), due_stage=deadlines.OVERDUE
     )
     case = recounted(former, [*SUPPLIED[:2], ("case.overdue", at(6, 8)), SUPPLIED[2]], at(16)).case
     assert case.due_on == date(2026, 3, 12)
-    change = passing.pass_time(case, at(16), procedure=PROCEDURE)
+    change = automatic_changes.pass_time(case, at(16), procedure=PROCEDURE)
     assert [event.type for event in change.events] == ["case.overdue"]
 
 

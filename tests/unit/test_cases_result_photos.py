@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from services.cases.catalogue import files, schema
+from services.cases.catalogue import yaml_loader
+from services.cases.catalogue.validation import item_rules
 
 
 @pytest.mark.parametrize(("document", "is_right"), [("photo", True), ("identity-card", False), ("nothing", False)])
 def test_it_is_a_document_that_takes_pictures_only(document: str, is_right: bool) -> None:
-    item = next(each for each in files.read_folder() if each["code"] == "residence-permit")
+    item = next(each for each in yaml_loader.read_folder() if each["code"] == "residence-permit")
     named = item | {"result": item["result"] | {"photo": document}}
-    assert [fault.place for fault in schema.faults_of(named)] == ([] if is_right else ["$.result.photo"])
+    assert [fault.place for fault in item_rules.faults_of(named)] == ([] if is_right else ["$.result.photo"])

@@ -4,9 +4,9 @@ import copy
 
 import pytest
 
-from services.cases.catalogue.changes import changes_of
-from services.cases.catalogue.files import shipped
-from services.cases.catalogue.rewording import rules_of
+from services.cases.catalogue.change_events import changes_of
+from services.cases.catalogue.rule_extraction import rules_of
+from services.cases.catalogue.yaml_loader import shipped
 
 ITEM = shipped().get("residence-permit").description
 NEW = {"zh-Hans": "新的说法", "zh-Hant": "新的說法", "en": "Better words"}

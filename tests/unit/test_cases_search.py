@@ -6,9 +6,10 @@ from hypothesis import strategies as st
 
 from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput
-from services.cases.catalogue import files, importing, listing
+from services.cases.catalogue import listing, yaml_loader
+from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
-from services.cases.catalogue.search import words
+from services.cases.catalogue.search import tokenizer
 from tests.official_lists import as_csv, rows
 
 NAMES = (
@@ -31,12 +32,12 @@ def row_of(name, number):
 
 
 def signposts(*names):
-    read = importing.read_list(as_csv([row_of(name, number) for number, name in enumerate(names)]), ())
+    read = item_lists.read_list(as_csv([row_of(name, number) for number, name in enumerate(names)]), ())
     return [ServiceItem(item | {"version": 1}) for item in read.items]
 
 
-HERE = len(files.shipped().all())
-CATALOGUE = Catalogue([*files.shipped().all(), *signposts(*NAMES)])
+HERE = len(yaml_loader.shipped().all())
+CATALOGUE = Catalogue([*yaml_loader.shipped().all(), *signposts(*NAMES)])
 ALL = Filter()
 
 
@@ -138,7 +139,7 @@ def test_a_name_comes_before_a_keyword_before_a_summary():
 
 
 def test_what_can_be_done_here_comes_first_among_equals():
-    twins = Catalogue([*files.shipped().all(), *signposts("居住证申领")])
+    twins = Catalogue([*yaml_loader.shipped().all(), *signposts("居住证申领")])
     codes = [item["code"] for item in listing.list_items(twins, "居住证申领", ALL, None, None)["items"]]
     assert codes[0] == "residence-permit"
     assert len(codes) == 2
@@ -150,14 +151,14 @@ def test_of_equals_the_nearer_office_comes_first_then_the_shorter_name():
     listed = [
         row_of(name, number) | {"region": at} for number, (name, at) in enumerate(zip(names, places, strict=True))
     ]
-    read = importing.read_list(as_csv(listed), ()).items
+    read = item_lists.read_list(as_csv(listed), ()).items
     catalogue = Catalogue(ServiceItem(item | {"version": 1}) for item in read)
     codes = [item["code"][:10] for item in listing.list_items(catalogue, "道路", ALL, None, None)["items"]]
     assert codes == ["511A000003", "511A000002", "511A000001", "511A000000"]
 
 
 def test_either_script_is_one():
-    assert words.fold("居住證 Permit") == words.fold("居住证　ＰＥＲＭＩＴ") == "居住证 permit"
+    assert tokenizer.fold("居住證 Permit") == tokenizer.fold("居住证　ＰＥＲＭＩＴ") == "居住证 permit"
 
 
 def test_what_shares_no_word_finds_nothing():

@@ -10,20 +10,20 @@ import pytest
 
 from services.cases.catalogue.listing import list_items
 from services.cases.catalogue.model import Filter
-from services.cases.searches import collecting
+from services.cases.failed_searches import buffer
 from services.cases.service import CasesService
 from tests.transactions import SHIPPED
 
 
 @pytest.fixture(autouse=True)
 def _collects_anew() -> Iterator[None]:
-    collecting.take()
+    buffer.take()
     yield
-    collecting.take()
+    buffer.take()
 
 
 def search(words: str) -> None:
-    collecting.note(words, list_items(SHIPPED, words, Filter(), None, 20))
+    buffer.note(words, list_items(SHIPPED, words, Filter(), None, 20))
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def search(words: str) -> None:
 )
 def test_only_what_nobody_offers_is_collected(words: str, collected: dict[tuple[str, str], int]) -> None:
     search(words)
-    assert collecting.take() == collected
+    assert buffer.take() == collected
 
 
 @pytest.mark.parametrize(
@@ -58,13 +58,13 @@ def test_only_what_nobody_offers_is_collected(words: str, collected: dict[tuple[
 def test_only_searches_of_the_search_page_are_collected(asked: dict[str, Any], collected: dict[Any, int]) -> None:
     service = cast(CasesService, SimpleNamespace(catalogue=SHIPPED))
     CasesService.list_items(service, "停车位", **asked)
-    assert collecting.take() == collected
+    assert buffer.take() == collected
 
 
 def test_what_could_not_be_saved_is_kept() -> None:
     search("停车位")
-    taken = collecting.take()
+    taken = buffer.take()
     search("停车位")
-    collecting.give_back(taken)
-    assert collecting.take() == {("", "停车位"): 2}
-    assert collecting.take() == {}
+    buffer.give_back(taken)
+    assert buffer.take() == {("", "停车位"): 2}
+    assert buffer.take() == {}

@@ -11,7 +11,7 @@ import pytest
 from contracts.actors import Actor
 from contracts.errors import InvalidInput
 from contracts.evidence import ANSWER_SCOPE
-from services.cases.evidence import answering
+from services.cases.evidence import source_answers
 from services.cases.sources.agreements import (
     Agreement,
     Known,
@@ -90,11 +90,11 @@ def test_right_terms_pass() -> None:
     ],
 )
 def test_only_its_own_client_with_the_scope_answers(actor: Actor) -> None:
-    assert answering.source_of(actor) != ("organisation", "hospital")
-    assert answering.source_of(PROGRAM) == ("organisation", "hospital")
+    assert source_answers.source_of(actor) != ("organisation", "hospital")
+    assert source_answers.source_of(PROGRAM) == ("organisation", "hospital")
 
 
 @pytest.mark.parametrize(("scope", "source"), [("cases", True), ("evidence:answer", True), ("events", False)])
 def test_a_program_of_a_department_answers_with_either_scope(scope: str, source: bool) -> None:
     program = replace(PROGRAM, organisation=None, department="civil-affairs", scopes=(scope,))
-    assert answering.source_of(program) == (("department", "civil-affairs") if source else None)
+    assert source_answers.source_of(program) == (("department", "civil-affairs") if source else None)

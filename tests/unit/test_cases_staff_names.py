@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.cases.handling.staff_names import in_order
+from services.cases.casework.staff_names import in_order
 
 
 def test_names_are_in_the_order_of_their_pinyin() -> None:

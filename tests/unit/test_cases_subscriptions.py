@@ -12,7 +12,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from contracts.filters import ANY, TYPES, EventFilter, matches
 from services.cases.subscriptions import domain, filters
 from services.cases.subscriptions.domain import Agreement, Owner
-from services.cases.work.people import applicant_of, parts_of
+from services.cases.workflow.roles import applicant_of, parts_of
 from tests.support.cases.domain import create_case
 
 NOW = datetime(2026, 11, 24, 7, 15, tzinfo=UTC)

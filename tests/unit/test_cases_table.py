@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 
-from services.cases.work.states import ACTIONS, BEFORE_CORRECTION, OPEN, SAME, STATUSES, TRANSITIONS
+from services.cases.workflow.states import ACTIONS, BEFORE_CORRECTION, OPEN, SAME, STATUSES, TRANSITIONS
 from tests.support.repository import ROOT
 
 PAGE = ROOT / "docs" / "cases.md"

@@ -9,21 +9,21 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, day_of
+from services.cases.catalogue.data_import.table_reader import tables
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.catalogue.sheets import tables
-from services.cases.taking_over import columns as explained
-from services.cases.taking_over import files as former_files
-from services.cases.taking_over import folders
-from services.cases.taking_over.answers import answers_of
-from services.cases.taking_over.columns import BrokenColumns, Columns
-from services.cases.taking_over.files import read
-from services.cases.taking_over.items import Items
-from services.cases.taking_over.running import find_running
-from services.cases.taking_over.state_words import NEGATED, state
-from services.cases.taking_over.tables import TABLES as COLUMNS
-from services.cases.taking_over.taken import take
-from services.cases.taking_over.values import moment
-from services.cases.work.clock import OVERDUE, RULES
+from services.cases.legacy_import import attachment_folders
+from services.cases.legacy_import import column_mapping as explained
+from services.cases.legacy_import import export_reader as former_files
+from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
+from services.cases.legacy_import.conversion import take
+from services.cases.legacy_import.export_reader import read
+from services.cases.legacy_import.form_answers import answers_of
+from services.cases.legacy_import.item_matching import Items
+from services.cases.legacy_import.open_cases import find_running
+from services.cases.legacy_import.status_mapping import NEGATED, state
+from services.cases.legacy_import.tables import TABLES as COLUMNS
+from services.cases.legacy_import.value_parsers import moment
+from services.cases.workflow.deadlines import OVERDUE, RULES
 from tests.former_systems import NOW, TABLES, FormerSystem, as_csv, when
 from tests.official_lists import as_workbook, saved
 from tests.support.repository import ROOT
@@ -779,9 +779,10 @@ def test_files_are_found_by_the_number_of_their_case_and_the_name_of_their_docum
     for name in (*expected, "A-1-2.jpg", "A-1/Thumbs.db"):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).touch()
-    folder, item = folders.read_folder(tmp_path, {"A/1"}), SHIPPED.get("residence-permit")
+    folder, item = attachment_folders.read_folder(tmp_path, {"A/1"}), SHIPPED.get("residence-permit")
     documents = {
-        each.path: folders.find_document(item, each.label, {"材料3": "ground-proof"}) for each in folder.files["A/1"]
+        each.path: attachment_folders.find_document(item, each.label, {"材料3": "ground-proof"})
+        for each in folder.files["A/1"]
     }
     assert {
         str(path.relative_to(tmp_path)): getattr(each, "code", None) for path, each in documents.items()

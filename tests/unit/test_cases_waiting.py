@@ -14,12 +14,12 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
 from contracts.actors import Actor
-from services.cases.catalogue.files import shipped
-from services.cases.work import acting, clock, passing
-from services.cases.work.case import Case
-from services.cases.work.procedure import Procedure
-from services.cases.work.recounting import recount
-from services.cases.work.situation import Details, Missing
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.workflow import actions, automatic_changes, deadlines
+from services.cases.workflow.action_context import Details, Missing
+from services.cases.workflow.case import Case
+from services.cases.workflow.deadline_replay import recount
+from services.cases.workflow.procedure import Procedure
 
 CHINA = timezone(timedelta(hours=8))
 FIRST, LAST = date(2026, 3, 1), date(2028, 1, 1)
@@ -80,7 +80,7 @@ class Waiting(RuleBasedStateMachine):
             region="511602", kind="public-service", applicant="alice", channel="web",
             submitted_at=self.now, updated_at=self.now,
         )  # fmt: skip
-        self.case = acting.begun(filed, procedure, self.office)
+        self.case = actions.begun(filed, procedure, self.office)
         self.history = [("case.submitted", self.now)]
         self.since, self.is_announced = local(self.now), False
         self.begin(min(procedure.acceptance.days or 1, 5))
@@ -92,7 +92,7 @@ class Waiting(RuleBasedStateMachine):
     @rule(hours=st.sampled_from([1, 5, 9, 15, 24, 48, 100, 300]))
     def wait(self, hours: int) -> None:
         until = self.now + timedelta(hours=hours)
-        while (moment := clock.next_moment(self.case, self.office)) and moment <= until:
+        while (moment := deadlines.next_moment(self.case, self.office)) and moment <= until:
             # look at the very moment, and a second before it
             assert self.pass_time(moment - timedelta(seconds=1)) is None
             self.now = max(self.now, moment)
@@ -103,7 +103,7 @@ class Waiting(RuleBasedStateMachine):
         self.now = until
 
     def pass_time(self, at: datetime) -> Any:
-        return passing.pass_time(self.case, at, procedure=self.procedure, calendar=self.office)
+        return automatic_changes.pass_time(self.case, at, procedure=self.procedure, calendar=self.office)
 
     def require_fair(self, event: str) -> None:
         """Check that whoever is late now was awaited, and had at least one whole working day since then."""
@@ -141,7 +141,7 @@ class Waiting(RuleBasedStateMachine):
             "request_correction": Details(missing=(Missing(text="a page"),), until=until),
             "suspend": Details(reason="hearing"),
         }
-        change = acting.act(
+        change = actions.act(
             self.case, actor, name, at=self.now, note="because", details=details.get(name, Details()), versions="*",
             procedure=self.procedure, calendar=self.office,
         )  # fmt: skip
@@ -151,7 +151,7 @@ class Waiting(RuleBasedStateMachine):
     def possible(self, actor: Actor) -> list[str]:
         wanted = {"accept", "accept_provisionally", "not_accept", "request_correction", "correct", "supply", "suspend"}
         wanted |= {"resume", "approve", "reopen"}
-        return sorted(wanted.intersection(acting.allowed_actions(actor, self.case, self.procedure)))
+        return sorted(wanted.intersection(actions.allowed_actions(actor, self.case, self.procedure)))
 
     def count(self, after: Case) -> None:
         """Count for the department only the days on which it was awaited."""
@@ -180,7 +180,7 @@ class Waiting(RuleBasedStateMachine):
         """Announce that a day is off, or that people work on it. This may be known only afterwards."""
         self.office.open ^= {local(self.now) + timedelta(days=ahead)}
         before, self.is_announced = self.case, True
-        self.take(passing.follow_calendar(before, self.now, procedure=self.procedure, calendar=self.office))
+        self.take(automatic_changes.follow_calendar(before, self.now, procedure=self.procedure, calendar=self.office))
         for name in ("due_on", "statutory_due_on", "answer_by"):
             was, is_now = getattr(before, name), getattr(self.case, name)
             if was is not None and is_now < was:
@@ -202,7 +202,7 @@ class Waiting(RuleBasedStateMachine):
         """What was counted step by step is also what follows from the whole history."""
         if self.case.status in TURNS and not self.is_announced:
             change = recount(
-                self.case, self.history, self.now, procedure=self.procedure, calendar=self.office, rules=clock.RULES
+                self.case, self.history, self.now, procedure=self.procedure, calendar=self.office, rules=deadlines.RULES
             )
             assert change.case == self.case
 

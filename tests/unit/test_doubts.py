@@ -7,7 +7,7 @@ import pytest
 from contracts.doubts import find_doubts
 from contracts.doubts.words import is_name
 from contracts.id_numbers import with_check_digit
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 
 CATALOGUE = shipped()
 

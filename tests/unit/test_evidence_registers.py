@@ -14,7 +14,7 @@ from onehall.local.fakes import evidence_registries
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, HOUSEHOLDS_SECRET
 from onehall.local.fakes.population_registry import CLIENT_ID, Register, demo_names, make_server
 from services.cases.catalogue.evidence_kinds import all_kinds
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.registries import adapter
 from services.cases.registries.adapter import (
     LARGEST_ANSWER,

@@ -9,7 +9,7 @@ import pytest
 from contracts.errors import InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.casework.appointments import KINDS
-from services.cases.work.states import APPOINTMENTS
+from services.cases.workflow.states import APPOINTMENTS
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, Door, FakeRpc, make_door, web_session
 
 PAGE = "/cases/OH-1/appointment"

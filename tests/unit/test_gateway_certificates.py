@@ -6,7 +6,7 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
 from gateway.i18n import CATALOGUES
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.results import NUMBER, RESULT
 from tests.support.gateway.sessions import signed_in

@@ -9,8 +9,8 @@ import pytest
 
 from contracts.errors import InvalidInput, NotFound
 from gateway.pages.account import notification_preferences
-from services.notify.choices import topics
 from services.notify.domain import DEFAULT_CHANNELS
+from services.notify.preferences import topics
 from tests.unit.gateway_fakes import Door, FakeRpc, bearer, make_door, web_session
 
 TOPICS = {topic: ["inbox", "mail"] for topic in topics.TOPICS}

@@ -11,8 +11,8 @@ from gateway.i18n import CATALOGUES
 from gateway.pages.forms.conditional_fields import asked, required
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.templates import kept
-from services.cases import forms
-from services.cases.catalogue.files import shipped
+from services.cases import validation
+from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import visiting
 from tests.unit.applicants import KEY, KeptDraft, answer
 from tests.unit.gateway_fakes import CASE, FILE, FakeRpc, documents_of, make_door, web_session
@@ -166,19 +166,19 @@ def test_cases_refuses_what_is_not_asked_for(item: Any) -> None:
             example = {**item.description["example"], other: choice}
             example[name] = "2026-01-01" if field.get("format") == "date" else "638000"
             with pytest.raises(InvalidInput) as refused:
-                forms.require_valid(example, item.validator)
-            assert {"pointer": f"/form/{name}", "rule": forms.NOT_ASKED, "value": False} in refused.value.faults
+                validation.require_valid(example, item.validator)
+            assert {"pointer": f"/form/{name}", "rule": validation.NOT_ASKED, "value": False} in refused.value.faults
             while (kept := _asked_of(form, example)) != example:
                 example = kept
-            forms.require_valid(example, item.validator)
+            validation.require_valid(example, item.validator)
 
 
 def _asked_of(form: dict[str, Any], example: dict[str, Any]) -> dict[str, Any]:
     properties = form["properties"]
-    return {name: value for name, value in example.items() if forms.is_asked(properties[name], example)}
+    return {name: value for name, value in example.items() if validation.is_asked(properties[name], example)}
 
 
 def test_one_is_not_true() -> None:
-    assert not forms.is_asked({"x-show-if": {"a": [True]}}, {"a": 1})
-    assert forms.is_asked({"x-show-if": {"a": [True]}}, {"a": True})
-    assert not forms.is_asked({"x-show-if": {"a": [True]}}, {})
+    assert not validation.is_asked({"x-show-if": {"a": [True]}}, {"a": 1})
+    assert validation.is_asked({"x-show-if": {"a": [True]}}, {"a": True})
+    assert not validation.is_asked({"x-show-if": {"a": [True]}}, {})

@@ -10,7 +10,7 @@ import pytest
 from contracts.errors import NotFound
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import quick_filing
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft
 from tests.unit.gateway_fakes import ID_NUMBER, NAME

@@ -9,7 +9,7 @@ from starlette.datastructures import FormData
 
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import visiting
 from tests.support.gateway.sessions import signed_in
 from tests.unit.applicants import EN, KEY, KeptDraft, submit

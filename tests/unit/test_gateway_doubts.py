@@ -11,7 +11,7 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from gateway.web.templates import dial
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.counter import ANOTHER, serving
 from tests.support.gateway.registration import FORM, PASSWORD, SESSION, registering

@@ -11,7 +11,7 @@ import pytest
 from contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import draft_context
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.sessions import acting, signed_in
 from tests.unit.applicants import EN, KEY, Filled, KeptDraft, answer, submit

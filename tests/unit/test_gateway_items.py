@@ -11,8 +11,8 @@ import yaml
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.home.procedure_diagram import limit_in_words
-from services.cases.catalogue.files import shipped
-from services.cases.catalogue.schema import _ITEM_SCHEMA
+from services.cases.catalogue.validation.item_rules import _ITEM_SCHEMA
+from services.cases.catalogue.yaml_loader import shipped
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
 REGION = {"zh-Hans": "四川省广安市广安区", "zh-Hant": "四川省廣安市廣安區", "en": "Guang'an District, Sichuan"}

@@ -32,10 +32,10 @@ from gateway.pages.home import about
 from gateway.pages.kiosk.start import CHOICES
 from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from services.cases.evidence.unused_consents import REASONS
-from services.cases.mending import domain as mending
 from services.cases.overview import domain as overview
+from services.cases.reports.findings import domain as mending
 from services.cases.results import domain as results
-from services.cases.work.states import (
+from services.cases.workflow.states import (
     AT_HALL,
     ENDED,
     PAPER_FORMS,
@@ -47,14 +47,14 @@ from services.cases.work.states import (
     UNDER_WAY,
 )
 from services.identity.demo import DEPARTMENTS
-from services.notify.bulletins import posts
-from services.notify.choices import topics
-from services.notify.choices.domain import RHYTHMS
+from services.notify.bulletins import cross_posts
 from services.notify.domain import FALLBACKS
-from services.rating.encounters import bursts
+from services.notify.preferences import topics
+from services.notify.preferences.domain import RHYTHMS
+from services.rating.encounters import burst_detection
 from services.rating.rectifications import domain as rectifications
 from services.rating.rectifications.domain import STEPS
-from services.rating.saying.grouping import MESSAGES, RATINGS
+from services.rating.topics.grouping import MESSAGES, RATINGS
 from tests.support.repository import ROOT, find_files
 
 ABOUT = (("help", about.HELP), ("privacy", about.PRIVACY), ("accessibility", about.ACCESSIBILITY))
@@ -234,9 +234,9 @@ def test_every_code_has_its_word() -> None:
             f"bulletin-posts.{status}"
             for status in ("posting", "posted", "failed", "removing", "removed", "not-removed")
         ),
-        *(f"bulletin-posts.reason-{reason}" for reason in posts.REASONS.values()),
-        *(f"bulletin-posts.do-{action}" for action in (posts.RETRY, posts.REMOVE)),
-        *(f"event.{event}" for event in (posts.PUBLISHED, posts.REMOVED)),
+        *(f"bulletin-posts.reason-{reason}" for reason in cross_posts.REASONS.values()),
+        *(f"bulletin-posts.do-{action}" for action in (cross_posts.RETRY, cross_posts.REMOVE)),
+        *(f"event.{event}" for event in (cross_posts.PUBLISHED, cross_posts.REMOVED)),
         *(f"problem.{problem.name}.{part}" for problem in errors for part in ("title", "detail")),
         *(f"problem.{problem.name}.title" for problem in PROBLEM_OF_STATUS.values()),
         *(f"{family}.{topic}" for family in ("topic", "topic-hint") for topic in topics.TOPICS),
@@ -249,10 +249,10 @@ def test_every_code_has_its_word() -> None:
         *(f"{family}.{step}" for family in ("rectification-action", "rectification-entry") for step in STEPS),
         *(f"rectification-entry.{entry}" for entry in ("begin", "change", "raise", "lower", "limit", "silence")),
         *(f"rectification-outcome.{outcome}" for outcome in rectifications.ENDS),
-        *(f"bursts.{kind}" for kind in bursts.KINDS),
+        *(f"bursts.{kind}" for kind in burst_detection.KINDS),
         *(f"finding.{kind}{part}" for kind in FINDINGS for part in ("", "-why")),
         *(f"finding.{part}-{unit}" for part in ("unit", "see") for unit in ("cases", "people", "searches")),
-        *(f"rating.held-{state}" for state in (bursts.WAITING, bursts.REFUSED)),
+        *(f"rating.held-{state}" for state in (burst_detection.WAITING, burst_detection.REFUSED)),
         *(f"case-column.{column}" for column in cases_xlsx.COLUMNS),
         *(f"opinion-column.{column}" for columns in xlsx_exports.COLUMNS.values() for column in columns),
     }

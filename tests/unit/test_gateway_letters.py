@@ -17,8 +17,8 @@ from gateway.i18n import CATALOGUES
 from gateway.letters import postal_addresses, texts
 from gateway.pages.account import notification_preferences
 from gateway.pages.department import letters as pages
-from services.notify.choices import topics
 from services.notify.letters import domain
+from services.notify.preferences import topics
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import FakeRpc, web_session

@@ -25,7 +25,7 @@ from gateway.input_limits import MAX_COMMENT, MAX_NOTE
 from gateway.pages.forms.fields import value_of
 from gateway.rpc.calls import Call
 from gateway.web import unread_badge
-from services.cases import forms
+from services.cases import validation
 from services.rating import domain
 from tests.support.gateway.sessions import EMPTY, MANDATE, acting, acting_for, signed_in
 from tests.unit.applicants import KEY, KeptDraft, answer, submit
@@ -256,7 +256,7 @@ def test_a_lines_end_counts_as_the_browser_counts_it() -> None:
 
 
 def test_pages_and_services_have_the_same_limits() -> None:
-    assert (MAX_NOTE, MAX_COMMENT) == (forms.MAX_NOTE, domain.MAX_COMMENT)
+    assert (MAX_NOTE, MAX_COMMENT) == (validation.MAX_NOTE, domain.MAX_COMMENT)
     file = FILE | {"actions": ["refuse"]}
     _, door = signed_in({"cases.get_case_file": file, **RATING_ANSWERS}, roles=["officer"])
     assert f'maxlength="{MAX_NOTE}"' in door.get("/cases/OH-1").text

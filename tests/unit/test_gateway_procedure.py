@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.home.procedure_diagram import WIDTH, Box, draw, limit_in_words, wrap
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from tests.unit.gateway_fakes import FakeRpc, make_door
 
 EN = CATALOGUES["en"]

@@ -9,7 +9,7 @@ import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.status_text import for_callers, in_words
-from services.cases.work import states
+from services.cases.workflow import states
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, ITEM
 
 BUREAU = {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"}

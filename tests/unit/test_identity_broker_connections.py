@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime, timedelta
 
-from services.identity.broker import Connection, Consumer
 from services.identity.broker_connections import MOST_CONNECTIONS, ConnectionCloser
+from services.identity.broker_management import Connection, Consumer
 from services.identity.clients.domain import Client
 
 NOON = datetime(2026, 11, 24, 12, tzinfo=UTC)

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from contracts.errors import InvalidInput
 from services.identity.accounts.domain import Account, normalize_username, require_valid_account
 from services.identity.broker_connections import CloseReason, reason_to_close
-from services.identity.clients.addresses import is_registrable_uri, without_port
 from services.identity.clients.domain import REFRESH_TOKEN_ABSOLUTE, Client, require_valid_client
+from services.identity.clients.redirect_uris import is_registrable_uri, without_port
 from services.identity.identifiers.domain import Particulars, spelled
 from services.identity.oauth.domain import (
     REFRESH_TOKEN_IDLE,

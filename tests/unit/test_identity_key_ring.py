@@ -6,8 +6,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.identity.oauth import keys
-from services.identity.oauth.keys import KEYS_FRESH_SECONDS, KeyRing, SigningKeys
+from services.identity.oauth import signing_keys
+from services.identity.oauth.signing_keys import KEYS_FRESH_SECONDS, KeyRing, SigningKeys
 
 NOW = datetime(2026, 11, 24, tzinfo=UTC)
 
@@ -27,7 +27,7 @@ class Stored:
 @pytest.fixture
 def stored(monkeypatch: pytest.MonkeyPatch) -> Stored:
     stored = Stored()
-    monkeypatch.setattr(keys, "_find_keys", stored.find)
+    monkeypatch.setattr(signing_keys, "_find_keys", stored.find)
     return stored
 
 
@@ -53,7 +53,7 @@ def test_keys_are_read_once_a_second(stored: Stored) -> None:
 def test_keys_that_were_just_made_are_read_again(stored: Stored, monkeypatch: pytest.MonkeyPatch) -> None:
     ring, made = KeyRing(Clock()), SigningKeys({}, ({"kid": "made"},))
     stored.found = None
-    monkeypatch.setattr(keys, "load_keys", lambda *_: made)
+    monkeypatch.setattr(signing_keys, "load_keys", lambda *_: made)
     assert ring.load(None, None, NOW) is made  # type: ignore[arg-type]
     # the transaction with the new keys was rolled back, and another process has made other ones
     stored.found = SigningKeys({}, ({"kid": "theirs"},))

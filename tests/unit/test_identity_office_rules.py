@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from services.identity.accounts.roles import Post
-from services.identity.staff.office_rules import Person, Rules, are_too_many, plan, read_rules
+from services.identity.staff.role_mapping_rules import Person, Rules, are_too_many, plan, read_rules
 
 FILE = """
 two_factors: true

@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 
 from contracts.id_numbers import birth_date, with_check_digit
 from services.identity.demo import PARTICULARS
+from services.identity.encryption import SealedOtherwise
 from services.identity.identifiers.domain import (
     EMAIL,
     ID_NUMBER,
@@ -23,8 +24,7 @@ from services.identity.identifiers.domain import (
     spelled,
 )
 from services.identity.identifiers.vault import Vault
-from services.identity.sealing import SealedOtherwise
-from services.identity.text import is_name
+from services.identity.text_validation import is_name
 
 KEY, NEW, THIRD = (base64.urlsafe_b64encode(os.urandom(32)).decode() for _ in range(3))
 

@@ -12,7 +12,7 @@ import pytest
 
 from contracts.id_numbers import with_check_digit
 from onehall.local.fakes.population_registry import CLIENT_ID, TOKEN_SECONDS, Register, demo_names, make_server
-from services.identity.persons.registry import Outcome, Registry, open_registry
+from services.identity.persons.registry_client import Outcome, Registry, open_registry
 
 NUMBER, NAME = next(iter(demo_names().items()))
 

@@ -7,8 +7,8 @@ from unittest.mock import Mock
 import pytest
 
 from chassis.crypto.encryption import SM4GCM
-from services.identity import passwords, sealing
-from services.identity.sealing import Seal, SealedOtherwise, SealingKeyUnusable
+from services.identity import encryption, password_hashing
+from services.identity.encryption import Seal, SealedOtherwise, SealingKeyUnusable
 
 KEY = base64.urlsafe_b64encode(os.urandom(32)).decode()
 
@@ -66,17 +66,17 @@ def test_a_key_of_another_size_is_refused(key):
 
 
 def test_secrets_are_compared_by_hash():
-    assert sealing.is_secret("a", sealing.hash_secret("a"))
-    assert not sealing.is_secret("b", sealing.hash_secret("a"))
-    assert len({sealing.new_secret() for _ in range(10)}) == 10
+    assert encryption.is_secret("a", encryption.hash_secret("a"))
+    assert not encryption.is_secret("b", encryption.hash_secret("a"))
+    assert len({encryption.new_secret() for _ in range(10)}) == 10
 
 
 def test_a_password_is_verified():
-    password_hash = passwords.hash_password("correct")
+    password_hash = password_hashing.hash_password("correct")
     assert password_hash.startswith("$argon2id$")
-    assert passwords.is_password(password_hash, "correct")
-    assert not passwords.is_password(password_hash, "wrong")
-    assert not passwords.is_password(None, "correct")
+    assert password_hashing.is_password(password_hash, "correct")
+    assert not password_hashing.is_password(password_hash, "wrong")
+    assert not password_hashing.is_password(None, "correct")
 
 
 @pytest.mark.parametrize("around", [" {}", "{} ", "{}\n", "\t{}\u3000", "\u200b{}\ufeff", "\u202a{}\u00a0"])
@@ -84,37 +84,37 @@ def test_a_password_is_verified():
 def test_a_blank_that_was_pasted_with_a_password_refuses_nobody(around):
     password = "blauer Regenschirm"
     pasted = around.format(password)
-    assert passwords.is_password(passwords.hash_password(password), pasted)
+    assert password_hashing.is_password(password_hashing.hash_password(password), pasted)
     # somebody who has pasted the password when setting it will type it later
-    assert passwords.is_password(passwords.hash_password(pasted), password)
-    assert not passwords.is_password(passwords.hash_password(password), password.replace(" ", ""))
+    assert password_hashing.is_password(password_hashing.hash_password(pasted), password)
+    assert not password_hashing.is_password(password_hashing.hash_password(password), password.replace(" ", ""))
 
 
 def test_a_former_password_with_blanks_around_it_is_good_as_it_was_typed():
-    former = passwords.hasher.hash(" blauer Regenschirm ")
-    assert passwords.is_password(former, " blauer Regenschirm ")
-    assert not passwords.is_password(former, "blauer Regenschirm")
+    former = password_hashing.hasher.hash(" blauer Regenschirm ")
+    assert password_hashing.is_password(former, " blauer Regenschirm ")
+    assert not password_hashing.is_password(former, "blauer Regenschirm")
 
 
 def test_a_hash_costs_what_owasp_asks_for():
     """Only the integration tests use a cheaper hash."""
-    assert passwords.hasher.memory_cost >= 19 * 1024
-    assert passwords.hasher.time_cost >= 2
+    assert password_hashing.hasher.memory_cost >= 19 * 1024
+    assert password_hashing.hasher.time_cost >= 2
 
 
 def test_nobody_costs_what_somebody_costs(monkeypatch):
-    assert not passwords.is_outdated(passwords.NOBODY)
-    hasher = Mock(wraps=passwords.hasher)
-    monkeypatch.setattr(passwords, "hasher", hasher)
+    assert not password_hashing.is_outdated(password_hashing.NOBODY)
+    hasher = Mock(wraps=password_hashing.hasher)
+    monkeypatch.setattr(password_hashing, "hasher", hasher)
     for said, hashes in (("wrong", 1), (" wrong", 2), (" ", 2)):
-        for password_hash in (None, passwords.hash_password("another")):
+        for password_hash in (None, password_hashing.hash_password("another")):
             hasher.verify.reset_mock()
-            assert not passwords.is_password(password_hash, said)
+            assert not password_hashing.is_password(password_hash, said)
             assert hasher.verify.call_count == hashes
 
 
 def test_a_very_long_password_is_no_password():
     long = "x" * 1024
-    password_hash = passwords.hash_password(long)
-    assert passwords.is_password(password_hash, long)
-    assert not passwords.is_password(password_hash, long + "y")
+    password_hash = password_hashing.hash_password(long)
+    assert password_hashing.is_password(password_hash, long)
+    assert not password_hashing.is_password(password_hash, long + "y")

@@ -8,8 +8,8 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from services.identity.access_log.domain import FIRST, Entry, Look
 from services.identity.accounts.roles import Post, require_auditor, require_operator, staff_faults
+from services.identity.audit_log.domain import FIRST, Entry, Look
 
 CIVIL, MARKET = "civil-affairs", "market-regulation"
 

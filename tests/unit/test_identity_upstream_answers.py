@@ -6,8 +6,8 @@ import json
 from dataclasses import fields
 from datetime import UTC, datetime
 
-from services.identity.upstreams.answers import Answer, pack, unpack
 from services.identity.upstreams.base import Person
+from services.identity.upstreams.encrypted_response import Answer, pack, unpack
 
 NOW = datetime(2027, 1, 4, tzinfo=UTC)
 RELEASED = {

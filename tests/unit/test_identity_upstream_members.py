@@ -7,8 +7,8 @@ import asyncio
 import pytest
 
 from services.identity.accounts.roles import Post
-from services.identity.notices.office_lists import Found
-from services.identity.staff.office_rules import Person, Rules, plan, read_rules
+from services.identity.notices.staff_directory_sync import Found
+from services.identity.staff.role_mapping_rules import Person, Rules, plan, read_rules
 from services.identity.upstreams.base import NotAMember, RefusesUs
 from tests.support.identity.wecom import Office
 from tests.support.identity.zhezhengding import Platform

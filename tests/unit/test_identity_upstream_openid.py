@@ -24,7 +24,7 @@ from services.identity.upstreams.base import (
     Unreadable,
     WrongToken,
 )
-from services.identity.upstreams.kinds.openid import OpenIdOptions
+from services.identity.upstreams.providers.openid import OpenIdOptions
 from tests.support.identity.openid_provider import ES, ID_NUMBER, NOW, RS, SIGN_IN, Provider
 
 

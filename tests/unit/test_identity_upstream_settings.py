@@ -9,7 +9,7 @@ import pytest
 from pydantic import SecretStr
 
 from services.identity.upstreams.base import SignIn
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 from tests.support.identity.external_login_settings import RELEASED
 from tests.support.identity.zheliban import NOW
 

@@ -26,8 +26,8 @@ from services.identity.upstreams.base import (
     Slow,
     Unreadable,
 )
-from services.identity.upstreams.kinds.zheliban import Zheliban, ZhelibanOptions
-from services.identity.upstreams.kinds.zheliban_servicecode import Servicecode, ServicecodeOptions
+from services.identity.upstreams.providers.zheliban import Zheliban, ZhelibanOptions
+from services.identity.upstreams.providers.zheliban_servicecode import Servicecode, ServicecodeOptions
 from tests.logins import transport_of
 from tests.support.identity.zheliban import NOW
 

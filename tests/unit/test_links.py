@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from chassis.util.linkify import linked
 from services.notify.channels.mail_html import render_html
-from services.notify.wording import Text
+from services.notify.rendering import Text
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.sessions import signed_in
 from tests.unit.gateway_fakes import CASE, FILE, HISTORY, FakeRpc, make_door

@@ -3,8 +3,8 @@
 import pytest
 
 from contracts.errors import InvalidInput
-from services.cases.statistics.asked import read_month
-from services.rating.figures.asking import month_of
+from services.cases.reports.statistics.params import read_month
+from services.rating.statistics.validation import month_of
 
 
 @pytest.mark.parametrize("typed", ["２０２６-11", "20２６-11", "2026-1１", "٢٠٢٦-11"])

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.bounces.reports import Complaint, Report, read_report
+from services.notify.bounces.dsn_parser import Complaint, Report, read_report
 from services.notify.channels.bounce_address import bounce_address, is_of_address
 from tests.bounces import ADDRESS, complaint, report
 

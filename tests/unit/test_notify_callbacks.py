@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput, NotPermitted
-from services.notify import callbacks
+from services.notify import receipt_callbacks
 from services.notify.channels.base import Receipt
 
 OUR_ID = str(uuid.uuid4())
@@ -20,12 +20,12 @@ GIVEN = {"delivery": OUR_ID, "reference": "9006^0", "reason": None}
 )
 def test_without_the_secret_nothing_is_taken(given: Any, expected: str) -> None:
     with pytest.raises(NotPermitted):
-        callbacks.require_secret(given, expected)
-    callbacks.require_secret("secret", "secret")
+        receipt_callbacks.require_secret(given, expected)
+    receipt_callbacks.require_secret("secret", "secret")
 
 
 def test_receipts_are_read_for_their_provider() -> None:
-    found = callbacks.read("aliyun", [GIVEN, GIVEN | {"delivery": None, "reason": "EXPIRED"}])
+    found = receipt_callbacks.read("aliyun", [GIVEN, GIVEN | {"delivery": None, "reason": "EXPIRED"}])
     assert found == [Receipt(OUR_ID, "aliyun", None, "9006^0"), Receipt(None, "aliyun", "EXPIRED", "9006^0")]
 
 
@@ -44,4 +44,4 @@ def test_receipts_are_read_for_their_provider() -> None:
 )
 def test_bad_ones_are_refused_together(provider: str, receipts: Any) -> None:
     with pytest.raises(InvalidInput):
-        callbacks.read(provider, receipts)
+        receipt_callbacks.read(provider, receipts)

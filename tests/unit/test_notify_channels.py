@@ -11,11 +11,11 @@ from gateway.api.cases.delivery_status_schemas import SentMessage
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.inbound import sms_callbacks as gateway_callbacks
 from gateway.pages.admin import notification_templates
-from services.notify import callbacks
-from services.notify.directory import Contact
+from services.notify import receipt_callbacks
+from services.notify.custom_templates.commands import PLACES
+from services.notify.directory_client import Contact
 from services.notify.domain import CHANNELS, Channel
 from services.notify.settings import NotifySettings
-from services.notify.texts.commands import PLACES
 
 NOTIFICATIONS = Path("docs/notifications.md")
 
@@ -48,5 +48,5 @@ def test_operators_find_every_channel_that_has_texts_of_its_own() -> None:
 
 
 def test_receipts_that_the_gateway_takes_are_expected_and_have_a_secret() -> None:
-    assert gateway_callbacks.PROVIDERS.keys() <= callbacks.SECRETS.keys()
-    assert set(callbacks.SECRETS.values()) <= NotifySettings.model_fields.keys()
+    assert gateway_callbacks.PROVIDERS.keys() <= receipt_callbacks.SECRETS.keys()
+    assert set(receipt_callbacks.SECRETS.values()) <= NotifySettings.model_fields.keys()

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 import httpx2
 import pytest
 
-from services.notify.directory import Contact, Directory, DirectoryUnavailable
+from services.notify.directory_client import Contact, Directory, DirectoryUnavailable
 
 WANG = {"email": "wang@example.org", "locale": "zh-Hant", "name": "Wang"}
 NAME = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}

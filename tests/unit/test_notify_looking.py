@@ -9,7 +9,7 @@ import pytest
 
 from chassis.observability import dependency_health
 from services.notify.channels.base import Away
-from services.notify.sender import looking
+from services.notify.sender import smtp_health_check
 
 PART = dependency_health.provider("test-mail")
 
@@ -30,11 +30,11 @@ class Server:
 
 
 def test_after_a_failure_it_is_looked_at_again_soon(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(looking, "AGAIN_SECONDS", 0.0)
+    monkeypatch.setattr(smtp_health_check, "AGAIN_SECONDS", 0.0)
     server = Server(["refuses-connections", "refuses-connections", "there"])
 
     async def play() -> None:
-        task = asyncio.create_task(looking.keep_looking([server]))
+        task = asyncio.create_task(smtp_health_check.keep_looking([server]))
         async with asyncio.timeout(10):
             await server.is_seen_to_work.wait()
             for _ in range(20):

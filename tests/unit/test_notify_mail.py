@@ -20,8 +20,8 @@ from services.notify.channels.base import (
     Unreachable,
 )
 from services.notify.channels.mail import Line, deliver
-from services.notify.channels.mail_bytes import compose
-from services.notify.wording import Text
+from services.notify.channels.mail_mime import compose
+from services.notify.rendering import Text
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 DELIVERY = "0b9fd1f0-2f0b-4b5c-9d63-3c1f7b1d2f11"

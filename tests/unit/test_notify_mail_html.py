@@ -10,12 +10,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.account_wording import render_code, render_security_mail
+from services.notify.account_rendering import render_code, render_security_mail
 from services.notify.channels.base import Message
-from services.notify.channels.mail_bytes import compose
 from services.notify.channels.mail_html import render_html
+from services.notify.channels.mail_mime import compose
 from services.notify.locales import LOCALES
-from services.notify.wording import Text, mail_words, with_choices
+from services.notify.rendering import Text, mail_words, with_choices
 
 LINK = "https://hall.example/cases/N-1?a=1&b=2"
 SMALLEST = {"html", "head", "meta", "title", "body", "div", "p", "br", "a", "span"}

@@ -13,8 +13,8 @@ import pytest
 
 from services.notify.channels.base import Away, Deferred, Message, Unreachable
 from services.notify.channels.mail import Mail, MailSettings, deliver
-from services.notify.channels.mail_line import Line
-from services.notify.wording import Text
+from services.notify.channels.smtp_connection import Line
+from services.notify.rendering import Text
 from tests.smtp import Controller
 
 SENDER, MAIL = "no-reply@hall.example", b"Subject: 1\r\n\r\n.a line that begins with a point\r\n"

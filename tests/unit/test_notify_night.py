@@ -9,10 +9,10 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from services.notify.choices.topics import BY_ITSELF, DIGEST, OWN_ACTS, TOPIC_OF_EVENT, URGENT
+from services.notify.preferences.topics import BY_ITSELF, DIGEST, OWN_ACTS, TOPIC_OF_EVENT, URGENT
 from services.notify.sender.claims import Claim
-from services.notify.sender.hours import NEVER, Night, require_hours
-from services.notify.sender.night import NIGHT, QUIET, Quiet, require_awake
+from services.notify.sender.night_hours import NEVER, Night, require_hours
+from services.notify.sender.quiet_hours import NIGHT, QUIET, Quiet, require_awake
 
 CITY = "Asia/Shanghai"
 NIGHT_OF_THE_CITY = Night.of("22:00-08:00", CITY)

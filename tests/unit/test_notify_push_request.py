@@ -7,8 +7,8 @@ import json
 import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from services.notify.channels.push_request import MOST_BYTES, Signer, content_of, public_key_of
-from services.notify.wording import Text
+from services.notify.channels.web_push_request import MOST_BYTES, Signer, content_of, public_key_of
+from services.notify.rendering import Text
 from tests.push_service import Browser, decoded, new_browser
 
 # RFC 8291, section 5 and appendix A

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from services.notify.channels.push import PushSettings
-from services.notify.channels.push_request import new_key, public_key_of
+from services.notify.channels.web_push import PushSettings
+from services.notify.channels.web_push_request import new_key, public_key_of
 
 KEY = new_key()
 PAIR = {"push_private_key": KEY, "push_public_key": public_key_of(KEY)}

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.choices.domain import DAY, WEEK, QuietHours, next_digest
+from services.notify.preferences.domain import DAY, WEEK, QuietHours, next_digest
 
 BERLIN = ZoneInfo("Europe/Berlin")
 SHANGHAI = ZoneInfo("Asia/Shanghai")

@@ -7,13 +7,13 @@ from typing import Any
 import httpx2
 import pytest
 
-from services.notify.channels.approved_templates import Approved, approved_for
+from services.notify.channels.approved_sms_templates import Approved, approved_for
 from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
 from services.notify.channels.tencent import Tencent
 from services.notify.channels.tencent_signature import authorization
+from services.notify.rendering import Text
 from services.notify.sender.channels import warn_of_silence
 from services.notify.sender.settings import SenderSettings
-from services.notify.wording import Text
 
 NEEDED = {
     "ONEHALL_ENVIRONMENT": "local",

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.channels.sms_parts import GSM, UCS2, joining_header, split
+from services.notify.channels.sms_segments import GSM, UCS2, joining_header, split
 
 IN_GSM = "@£$ abcXYZ019?€{}[]~|^\\\n"
 TEXTS = st.one_of(

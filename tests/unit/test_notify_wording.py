@@ -11,13 +11,13 @@ import pytest
 from contracts import security
 from contracts.events import EVENTS
 from gateway.i18n import CATALOGUES
-from services.notify.account_wording import render_code, render_security, render_security_mail
-from services.notify.bulletins.wording import texts_of_change
-from services.notify.choices import topics
-from services.notify.choices.topics import OWN_ACTS, TOPIC_OF_EVENT
+from services.notify.account_rendering import render_code, render_security, render_security_mail
+from services.notify.bulletins.rendering import texts_of_change
 from services.notify.domain import Form
-from services.notify.service import NotifyService
-from services.notify.wording import (
+from services.notify.escalation_rendering import render_work
+from services.notify.preferences import topics
+from services.notify.preferences.topics import OWN_ACTS, TOPIC_OF_EVENT
+from services.notify.rendering import (
     LOCALES,
     Appointment,
     Standing,
@@ -30,7 +30,7 @@ from services.notify.wording import (
     render_mail,
     shipped,
 )
-from services.notify.work_wording import render_work
+from services.notify.service import NotifyService
 
 BASE_URL = "https://hall.example"
 NAMES = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}

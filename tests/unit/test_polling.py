@@ -11,9 +11,9 @@ from chassis.runtime.service import Service
 from chassis.util import poll_intervals
 from gateway.auth import sessions
 from services.cases.service import CasesService
-from services.identity.notices import office_times
-from services.identity.upstreams import buttons
-from services.notify.texts import live
+from services.identity.notices import staff_sync_scheduler
+from services.identity.upstreams import login_buttons
+from services.notify.custom_templates import cache
 
 
 def interval_of(method) -> float:
@@ -23,17 +23,19 @@ def interval_of(method) -> float:
 
 def test_the_production_intervals_keep_the_documented_delays():
     assert poll_intervals.scaled(1) == 1
-    assert office_times.EVERY.total_seconds() + office_times._LOOK_SECONDS + 30 <= 300, (
+    assert staff_sync_scheduler.EVERY.total_seconds() + staff_sync_scheduler._LOOK_SECONDS + 30 <= 300, (
         "staff who have left lose access within five minutes, which leaves half a minute for reading the list"
     )
     assert sessions.FRESH_SECONDS <= 30, "an ended session stops at every gateway within half a minute"
-    assert live.FRESH_SECONDS <= 30, "a published text is used within half a minute"
+    assert cache.FRESH_SECONDS <= 30, "a published text is used within half a minute"
     assert maintenance.QUIET_LOOK_SECONDS <= 30, "an idle relay restores a lost queue within half a minute"
     assert maintenance.LOOK_SECONDS * consumer_progress.QUIET_LOOKS >= 90, (
         "a queue counts as handled after 90 s without an event"
     )
     assert interval_of(CasesService.count_open_cases) <= 15, "open cases are counted every quarter of a minute"
-    assert interval_of(Service.look_what_waits) < buttons.FRESH_SECONDS, "no sign-in has to read the external logins"
+    assert interval_of(Service.look_what_waits) < login_buttons.FRESH_SECONDS, (
+        "no sign-in has to read the external logins"
+    )
 
 
 @pytest.mark.parametrize(("value", "scale"), [("", 1), ("0.1", 0.1), ("1000", 1000)])

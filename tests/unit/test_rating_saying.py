@@ -5,9 +5,9 @@ import yaml
 
 from chassis.domain import topic_keywords as words
 from chassis.domain.topic_keywords import sentences_of, topics_in
-from services.cases.catalogue.script import to_simplified, to_traditional
-from services.rating.encounters.reasons import REASONS
-from services.rating.saying.grouping import MESSAGES, RATINGS, Said, Scope, group
+from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
+from services.rating.encounters.score_reasons import REASONS
+from services.rating.topics.grouping import MESSAGES, RATINGS, Said, Scope, group
 
 SHIPPED = yaml.safe_load((words.Path(words.__file__).parent / "everyday_words.yaml").read_text(encoding="utf-8"))
 

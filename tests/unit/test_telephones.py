@@ -4,7 +4,7 @@ import pytest
 
 from contracts.telephones import LONGEST, telephone
 from contracts.typed_forms import as_meant
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 
 MEANT = [
     # mobile phones

@@ -1,7 +1,7 @@
 """How people sign in, and how they change this: their password, second factors, and recovery codes.
 
 Calls of `identity` use the browser's session at the provider and not the token of the web channel, since no token may
-change anything here (`services.identity.factors.owner`).
+change anything here (`services.identity.auth_factors.reauthentication`).
 """
 
 from __future__ import annotations

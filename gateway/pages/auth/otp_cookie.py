@@ -1,7 +1,7 @@
 """Lets people enter any of the codes that they have asked for in this browser.
 
 People go back and ask again, and a text message may be late. So a cookie names the browser for some minutes, and
-`identity` accepts each code that was sent because of it, until one of them is used (`services/identity/codes`).
+`identity` accepts each code that was sent because of it, until one of them is used (`services/identity/otp`).
 """
 
 from __future__ import annotations

@@ -1,5 +1,5 @@
 """Takes the place of 浙里办 on a local platform. The requests come from
-`services.identity.upstreams.kinds.zheliban`."""
+`services.identity.upstreams.providers.zheliban`."""
 
 from __future__ import annotations
 

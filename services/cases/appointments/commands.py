@@ -11,17 +11,18 @@ from typing import Any, Final
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from contracts.events import CaseSuspended
-from services.cases import changing, forms, store
+from services.cases import case_changes, store, validation
 from services.cases.appointments import warnings
+from services.cases.casework.version_conflicts import telling_changes, versions_read
 from services.cases.commands import act_on_case
-from services.cases.handling.outdating import telling_changes, versions_read
 from services.cases.reminders import commands as reminders
 from services.cases.transaction import Transaction
-from services.cases.work import acting, action_details, faults, people, states
-from services.cases.work.allowing import Versions
-from services.cases.work.case import Case, Change
-from services.cases.work.situation import NO_DETAILS, Appointment, Details
-from services.cases.work.telling import facts_in, iso
+from services.cases.workflow import action_details, actions, roles, states
+from services.cases.workflow import validation as faults
+from services.cases.workflow.action_context import NO_DETAILS, Appointment, Details
+from services.cases.workflow.case import Case, Change
+from services.cases.workflow.event_details import facts_in, iso
+from services.cases.workflow.permissions import Versions
 
 ARRANGE: Final = "arrange_appointment"
 CALL_OFF: Final = "call_off_appointment"
@@ -49,9 +50,9 @@ def arrange(
     asked = {"reason": reason, "appointment": appointment}
     wanted = action_details.read(asked)
     if wanted.appointment is None:
-        raise InvalidInput([forms.fault("/appointment", "required", True)])
+        raise InvalidInput([validation.fault("/appointment", "required", True)])
     last, last_note = _last_told(tx, case)
-    text = last_note if note is None else forms.require_text(note, "/note", forms.MAX_NOTE)
+    text = last_note if note is None else validation.require_text(note, "/note", validation.MAX_NOTE)
     if (last.get("reason"), last.get("appointment"), last_note) == (wanted.reason, wanted.appointment.to_dict(), text):
         return []
     _require_possible(tx, case, versions, wanted)
@@ -71,7 +72,7 @@ def call_off(tx: Transaction, number: str, note: object = None, versions: Versio
     """Call the appointment off. The case stays suspended until an officer resumes it or makes another appointment. To
     call it off twice changes nothing."""
     case = _lock(tx, number, CALL_OFF)
-    text = forms.require_text(note, "/note", forms.MAX_NOTE)
+    text = validation.require_text(note, "/note", validation.MAX_NOTE)
     last, last_note = _last_told(tx, case)
     if case.appointment_on is None:
         if "called_off" in last:
@@ -84,9 +85,9 @@ def call_off(tx: Transaction, number: str, note: object = None, versions: Versio
 
 def _lock(tx: Transaction, number: str, action: str) -> Case:
     """Lock the case. Raise `NotPermitted` for everybody but its officers."""
-    case = changing.require_case(changing.lock(tx.session, number), str(number)[:64])
-    people.require_visible(tx.actor, case)
-    if states.OFFICER not in people.parts_of(tx.actor, case):
+    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    if states.OFFICER not in roles.parts_of(tx.actor, case):
         raise NotPermitted(action)
     return case
 
@@ -107,7 +108,7 @@ def _require_possible(tx: Transaction, case: Case, versions: Versions, details: 
     action = "resume" if case.status == states.SUSPENDED else "suspend"
     with telling_changes(tx, versions):
         read = versions_read(tx, case, versions)
-        acting.act(case, tx.actor, action, at=tx.now, note=None, details=details, versions=read, procedure=procedure)
+        actions.act(case, tx.actor, action, at=tx.now, note=None, details=details, versions=read, procedure=procedure)
 
 
 def _enter(tx: Transaction, case: Case, reason: str, appointment: Appointment | None, note: str | None) -> None:

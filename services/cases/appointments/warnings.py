@@ -10,8 +10,8 @@ from sqlalchemy import text
 
 from services.cases.progress.store import list_appointments
 from services.cases.transaction import Transaction
-from services.cases.work.case import Case
-from services.cases.work.situation import Appointment
+from services.cases.workflow.action_context import Appointment
+from services.cases.workflow.case import Case
 
 DAY_OFF: Final = "day-off"
 SAME_TIME: Final = "same-time"

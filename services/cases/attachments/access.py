@@ -18,9 +18,9 @@ from services.cases.case_number import is_case_number
 from services.cases.joint_parts import domain as joint_rules
 from services.cases.joint_parts import store as joint_store
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
-from services.cases.work.case import Case
-from services.cases.work.requests import requests_in
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import requests_in
 
 _DRAFT = text("SELECT applicant, item, item_version FROM drafts WHERE id = CAST(:id AS uuid)")
 
@@ -64,7 +64,7 @@ def require_place(tx: Transaction, target: object) -> Place:
 
 
 def _draft(tx: Transaction, draft: object) -> Place:
-    subject = people.applicant_of(tx.actor).subject
+    subject = roles.applicant_of(tx.actor).subject
     known = draft_access.require_id(draft)
     row = tx.session.execute(_DRAFT, {"id": known}).one_or_none()
     if row is None or row.applicant != subject or not draft_access.may_touch(tx.actor, row.item):
@@ -76,8 +76,8 @@ def _case(tx: Transaction, number: object) -> Place:
     case = case_store.load_case(tx.session, number) if isinstance(number, str) and is_case_number(number) else None
     if case is not None and tx.actor.is_case_system:
         return _of_system(tx, case)
-    is_own = case is not None and states.CITIZEN in people.parts_of(tx.actor, case)
-    if case is None or not (is_own or people.has_filed(tx.actor, case)):
+    is_own = case is not None and states.CITIZEN in roles.parts_of(tx.actor, case)
+    if case is None or not (is_own or roles.has_filed(tx.actor, case)):
         raise NotFound("case", str(number)[:64])
     return Place(
         # a partner and the applicant do not see each other's files until they are submitted
@@ -94,7 +94,7 @@ def _case(tx: Transaction, number: object) -> Place:
 def _of_system(tx: Transaction, case: Case) -> Place:
     """Return the case for which a department's own system hands in a file. Raise `NotPermitted` if it does not have the
     case."""
-    people.require_visible(tx.actor, case)
+    roles.require_visible(tx.actor, case)
     if case.assignee != tx.actor.assignee:
         raise NotPermitted("attach", ASSIGNMENT)
     place = Place(case.applicant, case.item, case.item_version, number=case.number, status=case.status)
@@ -157,11 +157,11 @@ def require_mine(tx: Transaction, attachment: Attachment) -> Attachment:
     department has handed in belongs to its system.
     """
     if attachment.added_by is not None:
-        system = people.system_of(attachment.added_by) or attachment.added_by
+        system = roles.system_of(attachment.added_by) or attachment.added_by
         if tx.actor.is_case_system and tx.actor.client == system:
             return attachment
         raise NotFound("attachment", attachment.id)
-    is_own = attachment.applicant == tx.actor.subject and not people.is_program(tx.actor)
+    is_own = attachment.applicant == tx.actor.subject and not roles.is_program(tx.actor)
     if not is_own or not _is_covered(tx, attachment):
         raise NotFound("attachment", attachment.id)
     return attachment

@@ -18,9 +18,9 @@ from contracts.errors import (
     UploadMoved,
 )
 from contracts.files import FAULTS, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE, most_sent
-from services.cases import forms
 from services.cases import store as case_store
-from services.cases.attachments import domain, merging, store
+from services.cases import validation
+from services.cases.attachments import domain, joint_documents, store
 from services.cases.attachments.access import (
     Place,
     require,
@@ -32,7 +32,7 @@ from services.cases.attachments.views import attachment_view, to_check_view
 from services.cases.joint_parts import store as joint_store
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
-from services.cases.work.states import COUNTER
+from services.cases.workflow.states import COUNTER
 
 CHECK_LEASE = timedelta(minutes=3)
 """How long the process that receives a file has to check it. After that, another process may check it."""
@@ -77,11 +77,11 @@ def save_part(
     document = _documents(tx, [attachment]).get(attachment.id)
     most = most_sent(document.types, attachment.extension, document.most_bytes) if document else MAX_BYTES
     if length < 0 or received > attachment.length:
-        raise InvalidInput([forms.fault("/file", "file", "too-large")])
+        raise InvalidInput([validation.fault("/file", "file", "too-large")])
     if received > most:
-        raise InvalidInput([forms.fault("/file", "file.size", most // 2**20)])
+        raise InvalidInput([validation.fault("/file", "file.size", most // 2**20)])
     if len(attachment.parts) >= domain.MOST_PARTS:
-        raise InvalidInput([forms.fault("/file", "file.parts", domain.MOST_PARTS)])
+        raise InvalidInput([validation.fault("/file", "file.parts", domain.MOST_PARTS)])
     is_complete = is_last or received == attachment.length
     parts = (*attachment.parts, (domain.require_part(part), length)) if length else attachment.parts
     attachment = replace(
@@ -216,7 +216,7 @@ def require_documents(
 
 def _require_none_lacking(lacking: Sequence[str]) -> None:
     if lacking:
-        raise InvalidInput([forms.fault(f"/documents/{code}", "document", code) for code in lacking])
+        raise InvalidInput([validation.fault(f"/documents/{code}", "document", code) for code in lacking])
 
 
 def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
@@ -251,9 +251,9 @@ def as_checked(attachment: Attachment, outcome: dict[str, Any]) -> Attachment:
     """Return the attachment with the `outcome` of its check. Raise `InvalidInput` if that is malformed."""
     fault = outcome.get("fault")
     if fault is not None and fault not in FAULTS:
-        raise InvalidInput([forms.fault("/outcome/fault", "enum", list(FAULTS))])
+        raise InvalidInput([validation.fault("/outcome/fault", "enum", list(FAULTS))])
     if fault is None and outcome.get("media_type") not in MEDIA_TYPES.values():
-        raise InvalidInput([forms.fault("/outcome/media_type", "enum", list(MEDIA_TYPES.values()))])
+        raise InvalidInput([validation.fault("/outcome/media_type", "enum", list(MEDIA_TYPES.values()))])
     if "part" in outcome:
         # the gateway has replaced a picture by a converted or smaller one
         length = int(outcome["length"])
@@ -278,20 +278,20 @@ def list_there(tx: Transaction, place: Place) -> list[Attachment]:
 
 def require_wanted(tx: Transaction, place: Place, code: object) -> Document:
     item = tx.item(place.item, place.item_version)
-    documents = domain.documents_of(merging.described(tx.catalogue, item))
+    documents = domain.documents_of(joint_documents.described(tx.catalogue, item))
     if place.joint is not None:
         shared = _of_joint(tx, place.joint, is_open=True)
         documents = {each: document for each, document in shared.items() if place.is_whole or each in documents}
     if place.system is not None:
         documents = {each: document for each, document in documents.items() if document.source == domain.DEPARTMENT}
     if not isinstance(code, str) or code not in documents:
-        raise InvalidInput([forms.fault("/document", "enum", list(documents))])
+        raise InvalidInput([validation.fault("/document", "enum", list(documents))])
     return documents[code]
 
 
 def _of_joint(tx: Transaction, number: str, *, is_open: bool = False) -> dict[str, Document]:
     parts = joint_store.load_parts(tx.session, number)
-    return domain.documents_of(merging.of_case(tx, parts, is_open=is_open))
+    return domain.documents_of(joint_documents.of_case(tx, parts, is_open=is_open))
 
 
 def _documents(tx: Transaction, attachments: Sequence[Attachment]) -> dict[str, Document]:
@@ -310,7 +310,7 @@ def _documents(tx: Transaction, attachments: Sequence[Attachment]) -> dict[str, 
 def _documents_of(tx: Transaction, attachment: Attachment, item: tuple[str, int]) -> dict[str, Document]:
     if attachment.joint is not None:
         return _of_joint(tx, attachment.joint)
-    return domain.documents_of(merging.described(tx.catalogue, tx.item(*item)))
+    return domain.documents_of(joint_documents.described(tx.catalogue, tx.item(*item)))
 
 
 def _require_platform(actor: Actor) -> None:

@@ -6,15 +6,15 @@ from typing import Any
 
 from contracts import access as words
 from contracts.errors import ActionNotAllowed, NotFound
-from services.cases import looks
+from services.cases import access_log
 from services.cases import store as case_store
 from services.cases.attachments import access, domain, store
 from services.cases.attachments.domain import Attachment
 from services.cases.attachments.views import to_check_view
 from services.cases.joint_parts import store as joint_store
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.case import Case
+from services.cases.workflow import roles
+from services.cases.workflow.case import Case
 
 
 def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = False) -> dict[str, Any]:
@@ -42,16 +42,16 @@ def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None
         raise NotFound("attachment", attachment.id)
     joint = attachment.joint
     if joint and not (attachment.applicant == tx.actor.subject and access.acts_for_whole(tx.session, tx.actor, joint)):
-        looks.note(tx, _part_for(tx, attachment), words.DOCUMENT, purpose)
+        access_log.note(tx, _part_for(tx, attachment), words.DOCUMENT, purpose)
         return
     if attachment.number is None or joint is not None:
         access.require_mine(tx, attachment)
-        looks.note_own(tx, attachment.applicant, words.DOCUMENT)
+        access_log.note_own(tx, attachment.applicant, words.DOCUMENT)
         return
     case = case_store.load_case(tx.session, attachment.number)
-    if case is None or not people.parts_of(tx.actor, case):
+    if case is None or not roles.parts_of(tx.actor, case):
         raise NotFound("attachment", attachment.id)
-    looks.note(tx, case, words.DOCUMENT, purpose)
+    access_log.note(tx, case, words.DOCUMENT, purpose)
 
 
 def _part_for(tx: Transaction, attachment: Attachment) -> Case:
@@ -61,6 +61,6 @@ def _part_for(tx: Transaction, attachment: Attachment) -> Case:
     """
     for part in joint_store.load_parts(tx.session, attachment.joint or ""):
         item = tx.item(part.item, part.item_version).description
-        if part.case and attachment.document in domain.documents_of(item) and people.parts_of(tx.actor, part.case):
+        if part.case and attachment.document in domain.documents_of(item) and roles.parts_of(tx.actor, part.case):
             return part.case
     raise NotFound("attachment", attachment.id)

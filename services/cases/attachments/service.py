@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from services.cases.attachments import beginning, earlier, moving
+from services.cases.attachments import begin_upload, move_file, reusable_files
 from services.cases.attachments import commands as attachment_commands
 from services.cases.attachments import queries as attachment_queries
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
 
 
 class AttachmentEntrypoints(CasesBase):
-    begin_attachment = rpc_of_filer(beginning.begin_attachment)
+    begin_attachment = rpc_of_filer(begin_upload.begin_attachment)
     get_upload = rpc_of_filer(attachment_queries.get_upload)
     receive_part = rpc_of_filer(attachment_commands.receive_part)
     get_attachment = rpc_of_filer(attachment_queries.get_attachment)
-    list_earlier_files = rpc_in_transaction(earlier.list_earlier_files)
+    list_earlier_files = rpc_in_transaction(reusable_files.list_earlier_files)
     delete_attachment = rpc_of_filer(attachment_commands.delete_attachment)
-    get_attachment_for = rpc_in_transaction(moving.get_attachment_for)
-    move_attachment = rpc_in_transaction(moving.move_attachment)
+    get_attachment_for = rpc_in_transaction(move_file.get_attachment_for)
+    move_attachment = rpc_in_transaction(move_file.move_attachment)
     save_checked = rpc_in_transaction(attachment_commands.save_checked)
     take_unchecked = rpc_in_transaction(attachment_commands.take_unchecked)
     take_unwanted = rpc_in_transaction(attachment_commands.take_unwanted)

@@ -12,8 +12,8 @@ from jsonschema import Draft202012Validator
 
 from chassis.util import yaml_files
 from contracts.id_numbers import id_number
-from services.cases import forms
-from services.cases.comparing import Method
+from services.cases import validation
+from services.cases.evidence_comparison import Method
 
 ID_NUMBER: Final = "id_number"
 """The search key of papers that are found by the ID number of their holder."""
@@ -57,11 +57,13 @@ class Kind:
 
     @cached_property
     def fields_validator(self) -> Draft202012Validator:
-        return forms.validator(self.schema)
+        return validation.validator(self.schema)
 
     @cached_property
     def keys_validator(self) -> Draft202012Validator:
-        return forms.validator(_object(self.keys, tuple(self.keys) if self.needed_keys is None else self.needed_keys))
+        return validation.validator(
+            _object(self.keys, tuple(self.keys) if self.needed_keys is None else self.needed_keys)
+        )
 
 
 @cache

@@ -11,7 +11,7 @@ from chassis.domain.service_referrals import Matter
 from chassis.util.pagination import decode, not_ours, page, require_limit
 from contracts.errors import InvalidInput
 from services.cases.catalogue.model import Catalogue, Filter, Search, ServiceItem
-from services.cases.forms import fault
+from services.cases.validation import fault
 
 MOST_ASKED = 200
 MOST_ELSEWHERE = 2

@@ -15,16 +15,16 @@ from jsonschema import Draft202012Validator
 from chassis.domain.service_referrals import Matter
 from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
-from services.cases import forms
+from services.cases import validation
 from services.cases.catalogue import departments
-from services.cases.catalogue.papers import Papers, papers_of
-from services.cases.catalogue.parts import Part, parts_of
+from services.cases.catalogue.document_kinds import Papers, papers_of
+from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
-from services.cases.catalogue.rewording import rules_of
+from services.cases.catalogue.rule_extraction import rules_of
 from services.cases.catalogue.search.entries import Entry, entry_of, entry_of_matter
 from services.cases.catalogue.search.index import Index
 from services.cases.catalogue.themes import themes_of
-from services.cases.work.procedure import Procedure
+from services.cases.workflow.procedure import Procedure
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 
@@ -136,7 +136,7 @@ class ServiceItem:
 
     @property
     def counts_once(self) -> bool:
-        """Whether the item names answers that count only once (`services.cases.repeats`)."""
+        """Whether the item names answers that count only once (`services.cases.duplicate_claims`)."""
         return "counts_once" in self.description
 
     @cached_property
@@ -152,12 +152,12 @@ class ServiceItem:
     @cached_property
     def validator(self) -> Draft202012Validator:
         """The validator of the form. The form itself was checked as a JSON Schema before the item was published."""
-        return forms.validator(self.description["form"])
+        return validation.validator(self.description["form"])
 
     @cached_property
     def granted_validator(self) -> Draft202012Validator:
         """The validator of what an office grants with an approval."""
-        return forms.validator(schema_of_granted(self.description))
+        return validation.validator(schema_of_granted(self.description))
 
     def step_name(self, code: str) -> dict[str, str]:
         """Return the name of a step. It is empty for the standard steps of an item that defines none."""
@@ -177,8 +177,8 @@ class ServiceItem:
         # checking the form takes longer than all the rest of an officer's page
         if not any(name not in form and name in self._perhaps_required for name in stated):
             return []
-        needed = {each["pointer"] for each in forms.faults_in(form, self.validator) if each["rule"] == "required"}
-        return [name for name in stated if f"/form/{forms.escaped(name)}" in needed]
+        needed = {each["pointer"] for each in validation.faults_in(form, self.validator) if each["rule"] == "required"}
+        return [name for name in stated if f"/form/{validation.escaped(name)}" in needed]
 
     @cached_property
     def _perhaps_required(self) -> frozenset[str]:
@@ -188,7 +188,7 @@ class ServiceItem:
     @cached_property
     def system_validator(self) -> Draft202012Validator:
         """The validator of what a department's own system sends with an approval."""
-        return forms.validator(schema_of_system(self.description))
+        return validation.validator(schema_of_system(self.description))
 
     @cached_property
     def procedure(self) -> Procedure:
@@ -314,13 +314,13 @@ class Catalogue:
         return {code: name for code, name in named if name}
 
     def counts_once(self, code: str) -> bool:
-        """Return whether an item names answers that count only once (`services.cases.repeats`)."""
+        """Return whether an item names answers that count only once (`services.cases.duplicate_claims`)."""
         return code in self._items and self._items[code].counts_once
 
     @cached_property
     def named_by(self) -> str:
         """The answer that says whom a case is about, for each item. This is JSON for the statements of
-        `services.cases.named`."""
+        `services.cases.beneficiary_name`."""
         return json.dumps({code: item.named_by for code, item in self._items.items() if item.named_by})
 
     def issuer_of(self, paper: str) -> ServiceItem | None:

@@ -11,9 +11,10 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.db.database import Database, Session
-from services.cases.catalogue import changes, check, store, wording
-from services.cases.catalogue.faults import BrokenCatalogue, Fault
+from services.cases.catalogue import change_events, store
+from services.cases.catalogue.errors import BrokenCatalogue, Fault
 from services.cases.catalogue.store import Standing
+from services.cases.catalogue.validation import error_messages, rules
 
 SHIPPED: Final = "shipped"
 FILE: Final = "file"
@@ -92,7 +93,7 @@ def news_of_files(descriptions: Sequence[dict[str, Any]], standing: Mapping[str,
 
 def news_of_import(descriptions: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> list[dict[str, Any]]:
     taken = [each["code"] for each in descriptions if is_our_own(each["code"], standing)]
-    faults = [wording.fault(code, "$.code", "taken") for code in taken]
+    faults = [error_messages.fault(code, "$.code", "taken") for code in taken]
     if faults:
         raise BrokenCatalogue(faults)
     news = []
@@ -164,12 +165,12 @@ def digest(description: Mapping[str, Any]) -> bytes:
 
 
 def _reused(description: dict[str, Any]) -> Fault:
-    return wording.fault(description["code"], "$.version", "reused", version=description["version"])
+    return error_messages.fault(description["code"], "$.version", "reused", version=description["version"])
 
 
 def _behind_import(description: dict[str, Any], standing: Mapping[str, Standing]) -> Fault:
     least = standing[description["code"]].version + 1
-    return wording.fault(description["code"], "$.version", "imported", version=least)
+    return error_messages.fault(description["code"], "$.version", "imported", version=least)
 
 
 def _publish(
@@ -187,7 +188,7 @@ def _publish(
             require_right(news, _others(session, news, standing))
         if origin != IMPORT:
             # imported lists are not announced, because each import would announce thousands of items
-            changes.tell(session, news, standing)
+            change_events.tell(session, news, standing)
         store.add_versions(session, [(each, digest(each)) for each in news], origin, at)
         store.raise_revision(session)
     changed = sum(each["code"] in standing for each in news)
@@ -204,6 +205,6 @@ def _others(session: Session, news: Sequence[dict[str, Any]], standing: Mapping[
 def require_right(news: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]]) -> None:
     """Raise `BrokenCatalogue` if the new items (`news`) would break a rule, alone or together with the published
     ones."""
-    faults = check.faults_of(news, others)
+    faults = rules.faults_of(news, others)
     if faults:
         raise BrokenCatalogue(faults)

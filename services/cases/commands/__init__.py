@@ -1,14 +1,14 @@
 """What applicants and staff can do with cases. Each use case has its own module, and each function does its work in one
 transaction."""
 
-from services.cases.commands.acting import act_on_case
-from services.cases.commands.deciding import act_or_decide, decide_at_once, present_after
-from services.cases.commands.filing_for import FiledMeanwhile, find_filed_for, require_agreed, submit_for_applicant
-from services.cases.commands.preparing import prepare_filing, prepare_for_applicant
+from services.cases.commands.application_checks import prepare_filing, prepare_for_applicant
+from services.cases.commands.case_actions import act_on_case
+from services.cases.commands.one_step_decision import act_or_decide, decide_at_once, present_after
+from services.cases.commands.partner_filing import FiledMeanwhile, find_filed_for, require_agreed, submit_for_applicant
 from services.cases.commands.rating import take_over_rating
 from services.cases.commands.rectification import take_over_rectification
-from services.cases.commands.submitting import find_filed, submit_case, submit_draft
-from services.cases.commands.triggering import trigger_event
+from services.cases.commands.sample_events import trigger_event
+from services.cases.commands.submission import find_filed, submit_case, submit_draft
 
 __all__ = [
     "FiledMeanwhile",

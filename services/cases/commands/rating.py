@@ -5,10 +5,10 @@ from __future__ import annotations
 from contracts.envelope import Envelope
 from contracts.events import CaseRated, CaseRatingChanged, RatingChanged, RatingGiven
 from services.cases import store
-from services.cases.changing import require_case
+from services.cases.case_changes import require_case
 from services.cases.transaction import Transaction
-from services.cases.work import acting
-from services.cases.work.case import Case
+from services.cases.workflow import actions
+from services.cases.workflow.case import Case
 
 
 def take_over_rating(tx: Transaction, envelope: Envelope) -> None:
@@ -19,7 +19,7 @@ def take_over_rating(tx: Transaction, envelope: Envelope) -> None:
     if isinstance(rating, RatingGiven):
         enter_rating(tx, case, rating.score, envelope.channel)
     else:
-        change = acting.rate(case, rating.score, CaseRatingChanged, channel=envelope.channel, at=tx.now)
+        change = actions.rate(case, rating.score, CaseRatingChanged, channel=envelope.channel, at=tx.now)
         store.save_change(tx.session, change)
 
 
@@ -31,6 +31,6 @@ def enter_rating(tx: Transaction, case: Case, score: int, channel: str) -> Case:
     """
     if store.has_entry(tx.session, case.number, CaseRated.type):
         return case
-    change = acting.rate(case, score, channel=channel, at=tx.now)
+    change = actions.rate(case, score, channel=channel, at=tx.now)
     store.save_change(tx.session, change)
     return change.case

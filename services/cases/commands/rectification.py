@@ -7,7 +7,7 @@ from contracts.envelope import Envelope
 from contracts.events import RectificationClosed, RectificationEvent, RectificationOpened
 from contracts.events.rectifications import HISTORY_OF
 from services.cases import store
-from services.cases.changing import enter, require_case
+from services.cases.case_changes import enter, require_case
 from services.cases.commands.rating import enter_rating
 from services.cases.transaction import Transaction
 

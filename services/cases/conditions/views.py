@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from services.cases import forms
+from services.cases import validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions import domain
@@ -23,7 +23,7 @@ def hindrances_in(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]
     days = {
         name: date.fromisoformat(answers[name])
         for name in domain.asked_fields(conditions)
-        if forms.is_day(answers.get(name))
+        if validation.is_day(answers.get(name))
     }
     return [hindrance_view(tx, each, ()) for each in domain.hindrances(conditions, days, {}, filing_day(tx.now))]
 

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
 from services.cases.cross_region.places import Places
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 _MOST_HALLS: Final = 5
 

@@ -8,7 +8,7 @@ from contracts.regions import is_within
 from services.cases.catalogue.model import ServiceItem
 from services.cases.cross_region import domain
 from services.cases.cross_region.places import Places
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 
 def require_office(case: Case, places: Places) -> None:

@@ -13,7 +13,7 @@ from stdnum import numdb
 from chassis.domain import places
 from chassis.domain.places import UNKNOWN, Contact, Hall, Office
 from contracts.regions import is_within, significant
-from services.cases.catalogue.script import to_traditional
+from services.cases.catalogue.chinese_scripts import to_traditional
 
 _SINCE: Final = re.compile(r"^\[[0-9]*-([0-9]*)\]")
 

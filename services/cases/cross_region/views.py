@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from services.cases.cross_region.places import Places
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 FILED: Final = "case.submitted"
 APPLICANT: Final = "applicant"

@@ -10,12 +10,12 @@ from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from contracts.events import CaseDeclared
 from services.cases.attachments import store as attachments
 from services.cases.attachments.domain import declarable
-from services.cases.changing import enter, require_own
+from services.cases.case_changes import enter, require_own
 from services.cases.declarations import domain, store
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
-from services.cases.work.case import Case
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
 
 DECLARE: Final = "declare"
 
@@ -33,7 +33,7 @@ def declare(tx: Transaction, number: str, documents: object) -> None:
     wanted = domain.require_declarable(declarable(item), documents)
     if not wanted:
         raise InvalidInput([Fault(pointer="/declarations", rule="declaration.nothing", value=1)])
-    _declare(tx, case, wanted, people.applicant_of(tx.actor))
+    _declare(tx, case, wanted, roles.applicant_of(tx.actor))
 
 
 def declare_with_filing(tx: Transaction, case: Case, filing: Filing) -> Case:

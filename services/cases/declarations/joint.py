@@ -13,14 +13,14 @@ from contracts.actors import Actor
 from contracts.events import CaseDeclared
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import store as attachments
-from services.cases.changing import enter
+from services.cases.case_changes import enter
 from services.cases.declarations import domain as rules
 from services.cases.declarations import store
 from services.cases.declarations.commands import require_free
 from services.cases.declarations.domain import Declaration
 from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.transaction import Transaction
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 
 def declare(tx: Transaction, joint: JointCase, documents: Collection[str], actor: Actor) -> None:

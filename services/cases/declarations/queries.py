@@ -12,8 +12,8 @@ from services.cases.case_number import is_case_number
 from services.cases.declarations import store
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, time_view
-from services.cases.work.case import Case
-from services.cases.work.people import is_competent
+from services.cases.workflow.case import Case
+from services.cases.workflow.roles import is_competent
 
 
 def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:

@@ -6,13 +6,13 @@ from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.declarations import checking, commands
+from services.cases.declarations import commands, verification
 
 
 class DeclarationEntrypoints(CasesBase):
     declare_documents = rpc_in_transaction(commands.declare)
-    record_declaration_check = rpc_in_transaction(checking.record)
+    record_declaration_check = rpc_in_transaction(verification.record)
 
-    @on_due(checking.LIMIT)
+    @on_due(verification.LIMIT)
     def on_declaration_check_due(self, session: Session, due: Due) -> None:
-        checking.pass_limit(self.within(session), due)
+        verification.pass_limit(self.within(session), due)

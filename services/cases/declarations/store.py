@@ -14,7 +14,7 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
 from contracts.actors import Actor
 from services.cases.declarations.domain import Check, Declaration
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 _READ = ", ".join(field.name for field in fields(Declaration))
 _OF_CASE = Prepared(

@@ -7,11 +7,11 @@ from typing import Any
 
 from services.cases.attachments import store as attachments
 from services.cases.attachments.access import is_shown
-from services.cases.attachments.merging import described, merged_of, of_case
+from services.cases.attachments.joint_documents import described, merged_of, of_case
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import joint as declaring
-from services.cases.documents import fetched
+from services.cases.documents import from_registries
 from services.cases.documents.views import documents_view
 from services.cases.joint_parts import domain, store
 from services.cases.joint_parts.domain import Part
@@ -38,7 +38,7 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     under_way = [each.part for each in domain.progress(parts) if each.is_open]
     declared = declaring.standing(tx, joint, under_way)
     seen = store.list_seen(tx.session, joint)
-    there = fetched.of_joint(tx.session, joint, merged_of(tx, parts))
+    there = from_registries.of_joint(tx.session, joint, merged_of(tx, parts))
     return {
         "documents": documents_view(item, files, declared, seen=seen, fetched=there),
         "asked_documents": item["documents"],

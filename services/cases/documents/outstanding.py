@@ -19,13 +19,13 @@ from services.cases.attachments import store as attachments
 from services.cases.catalogue.model import ServiceItem
 from services.cases.declarations import domain as declaration_rules
 from services.cases.declarations import store as declarations
-from services.cases.documents import fetched
+from services.cases.documents import from_registries
 from services.cases.evidence import store as evidence
 from services.cases.evidence.domain import FETCHED, USED
 from services.cases.transaction import Transaction
-from services.cases.work.case import Case
-from services.cases.work.requests import Request, empty_fields, named_first, requests_in
-from services.cases.work.situation import Details, Missing
+from services.cases.workflow.action_context import Details, Missing
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import Request, empty_fields, named_first, requests_in
 
 
 def load_named_first(session: Session, case: Case) -> tuple[Missing, ...]:
@@ -165,7 +165,7 @@ def list_unseen(session: Session, number: str, item: Mapping[str, Any]) -> list[
     """
     there = attachments.list_handed_in(session, number) | store.list_seen(session, number)
     there |= declaration_rules.standing(declarations.list_of_case(session, number))
-    there |= fetched.of_case(session, number, item["documents"])
+    there |= from_registries.of_case(session, number, item["documents"])
     lacking = attachment_rules.missing(item, there)
     return [*lacking.now, *lacking.later]
 

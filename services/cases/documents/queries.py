@@ -6,18 +6,18 @@ from typing import Any
 
 from contracts import access as words
 from contracts.errors import NotFound
-from services.cases import looks
+from services.cases import access_log
 from services.cases import store as cases
-from services.cases.attachments import access, merging
+from services.cases.attachments import access, joint_documents
 from services.cases.attachments import store as attachments
 from services.cases.case_number import is_case_number
 from services.cases.declarations import store as declarations
-from services.cases.documents import fetched, joint
+from services.cases.documents import from_registries, joint
 from services.cases.documents.views import documents_view
 from services.cases.joint_parts import store as joint_parts
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.case import Case
+from services.cases.workflow import roles
+from services.cases.workflow.case import Case
 
 
 def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> dict[str, Any]:
@@ -27,29 +27,29 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
     """
     if "number" in target:
         case = _require_case(tx, target["number"])
-        looks.note(tx, case, words.CASE, purpose)
+        access_log.note(tx, case, words.CASE, purpose)
         item = tx.item(case.item, case.item_version).description
         said = declarations.list_of_case(tx.session, case.number), declarations.list_demanded(tx.session, case.number)
         seen = cases.list_seen(tx.session, case.number)
         files = attachments.list_of_case(tx.session, tx.seals.files, case.number)
         files = [each for each in files if access.is_shown(tx, each)]
-        there = fetched.of_case(tx.session, case.number, item["documents"])
+        there = from_registries.of_case(tx.session, case.number, item["documents"])
         return documents_view(item, files, *said, seen, there)
     place = access.require_place(tx, target)
     if place.joint is not None:
-        looks.note_own(tx, place.applicant, words.CASE)
+        access_log.note_own(tx, place.applicant, words.CASE)
         parts = joint_parts.load_parts(tx.session, place.joint)
         shown: dict[str, Any] = joint.list_documents(tx, place.joint, parts)["documents"]
         return shown
-    looks.note_own(tx, place.applicant, words.DRAFT)
+    access_log.note_own(tx, place.applicant, words.DRAFT)
     described = tx.item(place.item, place.item_version)
     files = attachments.list_of_draft(tx.session, tx.seals.files, place.draft or "")
-    return documents_view(merging.described(tx.catalogue, described), files)
+    return documents_view(joint_documents.described(tx.catalogue, described), files)
 
 
 def _require_case(tx: Transaction, number: object) -> Case:
     case = cases.load_case(tx.session, number) if isinstance(number, str) and is_case_number(number) else None
     if case is None:
         raise NotFound("case", str(number)[:64])
-    people.require_visible(tx.actor, case)
+    roles.require_visible(tx.actor, case)
     return case

@@ -16,17 +16,17 @@ from contracts import access
 from contracts.actors import SYSTEM, Actor
 from contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from contracts.events import DraftExpired, DraftExpiring
-from services.cases import draft_access, forms, looks
+from services.cases import access_log, draft_access, validation
 from services.cases.application import Application
-from services.cases.catalogue.facts import SOURCES
+from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import MOST_DRAFTS, REMINDED_BEFORE, Draft, Save
 from services.cases.drafts.views import draft_view, saved_view
-from services.cases.evidence.ending import end_of_drafts
+from services.cases.evidence.draft_cleanup import end_of_drafts
 from services.cases.prefilling.queries import known_answers
 from services.cases.transaction import Transaction
-from services.cases.work import people
+from services.cases.workflow import roles
 
 LOOK_AFTER = "draft.look-after"
 """The name of the scheduled event that reminds of a draft and later deletes it."""
@@ -57,20 +57,20 @@ def save_draft(
 
     `save` is the id of this save (`domain.Save`), if the sender gives it one.
     """
-    applicant = people.applicant_of(tx.actor)
+    applicant = roles.applicant_of(tx.actor)
     wanted, filled, named = _require_changes(changes), _require_sources(sources or {}), _require_save(save)
     before = store.lock(tx.session, tx.seals.drafts, draft_access.require_id(draft_id), applicant.subject)
     draft = before or _begin(tx, draft_id, item, base)
     _require_mine(tx.actor, draft)
     described = tx.item(draft.item, draft.item_version)
     _require_fields(wanted, described)
-    wanted = forms.as_meant(wanted, described.validator)
+    wanted = validation.as_meant(wanted, described.validator)
     known = draft.revision if base is None else base
     if is_strict and domain.is_unread(draft, known, named):
         raise DraftChanged(draft.id, draft.revision)
     merge = domain.merge(draft, wanted, known, channel=applicant.channel, at=tx.now, sources=filled, save=named)
-    forms.require_storable(merge.draft.form, "/form")
-    looks.note_own(tx, draft.applicant, access.DRAFT)
+    validation.require_storable(merge.draft.form, "/form")
+    access_log.note_own(tx, draft.applicant, access.DRAFT)
     _keep(tx, merge.draft, before)
     return saved_view(merge, tx, known)
 
@@ -98,10 +98,10 @@ def begin_draft(
 
 
 def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None) -> Draft:
-    applicant = people.applicant_of(tx.actor)
+    applicant = roles.applicant_of(tx.actor)
     if item is None:
         raise NotFound("draft", draft_id)
-    people.require_mandate_for(tx.actor, item)
+    roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
     known = draft_access.require_id(draft_id)
     there = store.begin_one(tx.session, known, applicant.subject)
@@ -132,7 +132,7 @@ def renew_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
     """
     draft = require_draft(tx, draft_id)
     offered = tx.catalogue.get_online(draft.item)
-    looks.note_own(tx, draft.applicant, access.DRAFT)
+    access_log.note_own(tx, draft.applicant, access.DRAFT)
     if offered.version != draft.item_version:
         form = offered.description["form"]
         draft = domain.carry_over(draft, offered.version, form, channel=tx.actor.channel, at=tx.now)
@@ -147,7 +147,7 @@ def delete_draft(tx: Transaction, draft_id: str) -> None:
 
 def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
     """Return the draft and lock it for this transaction. Return None if it was filed, was deleted or never existed."""
-    draft = store.lock(tx.session, tx.seals.drafts, draft_id, people.applicant_of(tx.actor).subject)
+    draft = store.lock(tx.session, tx.seals.drafts, draft_id, roles.applicant_of(tx.actor).subject)
     if draft is not None:
         _require_mine(tx.actor, draft)
     return draft
@@ -156,7 +156,7 @@ def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
 def require_draft(tx: Transaction, draft_id: str) -> Draft:
     """Lock the draft for this transaction and return it. Raise `NotFound` if there is none."""
     # raise the error for actors who cannot have drafts first, so that it does not depend on the id
-    people.applicant_of(tx.actor)
+    roles.applicant_of(tx.actor)
     draft = lock_draft(tx, draft_access.require_id(draft_id))
     if draft is None:
         raise NotFound("draft", draft_id)
@@ -182,7 +182,7 @@ def lock_application(
         return None
     if revision is not None and revision != draft.revision:
         raise DraftChanged(draft.id, draft.revision)
-    answers = forms.only_asked(draft.form, tx.item(draft.item, draft.item_version).validator)
+    answers = validation.only_asked(draft.form, tx.item(draft.item, draft.item_version).validator)
     return Application(
         item=draft.item,
         form=answers,
@@ -251,7 +251,7 @@ def _delete(session: Session, draft_id: str, applicant: str, item: str | None = 
 
 def _tell(session: Session, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
     """Tell the person about their draft. A partner is no person, and has no inbox."""
-    if people.is_filer(draft.applicant):
+    if roles.is_filer(draft.applicant):
         return
     told = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)
     outbox.add(session, told, sequence=1, actor=SYSTEM)
@@ -271,10 +271,10 @@ def _require_mine(actor: Actor, draft: Draft) -> None:
 
 def _require_changes(changes: object) -> dict[str, Any]:
     if not isinstance(changes, dict):
-        raise InvalidInput([forms.fault("/form", "type", "object")])
+        raise InvalidInput([validation.fault("/form", "type", "object")])
     if len(changes) > _MOST_FIELDS:
-        raise InvalidInput([forms.fault("/form", "maxProperties", _MOST_FIELDS)])
-    forms.require_storable(changes, "/form")
+        raise InvalidInput([validation.fault("/form", "maxProperties", _MOST_FIELDS)])
+    validation.require_storable(changes, "/form")
     return changes
 
 
@@ -285,22 +285,22 @@ def _require_save(save: object) -> Save | None:
         return None
     found = _SAVE.fullmatch(save) if isinstance(save, str) else None
     if found is None:
-        raise InvalidInput([forms.fault("/save", "pattern", _SAVE.pattern)])
+        raise InvalidInput([validation.fault("/save", "pattern", _SAVE.pattern)])
     return Save(found[1], int(found[2]) if found[2] else None)
 
 
 def _require_sources(sources: Mapping[str, str]) -> Mapping[str, str]:
     if not set(SOURCES).issuperset(sources.values()):
-        raise InvalidInput([forms.fault("/sources", "enum", list(SOURCES))])
+        raise InvalidInput([validation.fault("/sources", "enum", list(SOURCES))])
     return sources
 
 
 def _require_fields(changes: dict[str, Any], item: ServiceItem) -> None:
     known = item.description["form"]["properties"]
     faults = [
-        forms.fault(f"/form/{forms.escaped(name)}", "additionalProperties", False)
+        validation.fault(f"/form/{validation.escaped(name)}", "additionalProperties", False)
         for name in changes
         if name not in known
     ]
     if faults:
-        raise InvalidInput(faults[: forms.MAX_FAULTS])
+        raise InvalidInput(faults[: validation.MAX_FAULTS])

@@ -15,14 +15,16 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
-from services.cases import forms, looks
+from services.cases import access_log, validation
 from services.cases import store as cases
 from services.cases.catalogue.evidence_kinds import holders_of, issuer_in
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.domain import Draft
-from services.cases.evidence import checking, consenting, domain, offering, sharing, store, views
-from services.cases.evidence.case import (
+from services.cases.evidence import consent as consenting
+from services.cases.evidence import domain, fetchable_documents, form_comparison, joint_sharing, store, views
+from services.cases.evidence.applicant_decisions import WITHDRAWN
+from services.cases.evidence.case_events import (
     ask_register,
     ask_source,
     due_at,
@@ -31,15 +33,14 @@ from services.cases.evidence.case import (
     not_one_of,
     tell_request,
 )
-from services.cases.evidence.checking import keep_check
-from services.cases.evidence.deciding import WITHDRAWN
 from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.fitting import fits, is_outdated
+from services.cases.evidence.form_comparison import keep_check
+from services.cases.evidence.form_match import fits, is_outdated
 from services.cases.evidence.sources import sources_of
 from services.cases.sources import commands as source_commands
 from services.cases.sources import store as source_store
 from services.cases.transaction import Transaction
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 REGISTER: Final = "register"
 """The source of answers in a draft that a register has given."""
@@ -106,13 +107,13 @@ def list_of_draft(
         if document in there or (document in items and _has_register(tx, need.source))
     ]
     if any(each["fields"] for each in shown):
-        looks.note_own(tx, draft.applicant, access.EVIDENCE)
+        access_log.note_own(tx, draft.applicant, access.EVIDENCE)
     return shown
 
 
 def askable(tx: Transaction, item: ServiceItem) -> dict[str, Need]:
     """Map the documents that registers can give now to what each register needs for that."""
-    offered = {each["document"] for each in offering.described(tx, item.description)}
+    offered = {each["document"] for each in fetchable_documents.described(tx, item.description)}
     needs = sources_for(tx, item).items() if offered else ()
     return {document: need for document, need in needs if document in offered and _has_register(tx, need.source)}
 
@@ -180,7 +181,7 @@ def decide(tx: Transaction, draft_id: str, document: object, act: object) -> dic
 
 def list_asked(tx: Transaction, draft: str | None, applicant: str, item: ServiceItem) -> list[tuple[Evidence, Content]]:
     """Return the evidence that was requested for a draft that is about to be filed. Most items need no query."""
-    if draft is None or not offering.documents_of(tx.catalogue, item.description):
+    if draft is None or not fetchable_documents.documents_of(tx.catalogue, item.description):
         return []
     return store.list_of_filed_draft(tx.session, tx.seals.evidence, draft, applicant, item.code)
 
@@ -227,7 +228,7 @@ def _hand_over(
     if own.status == domain.USED:
         keep_check(tx, item, form, own, content, None)
     if case.joint and own.status in domain.FETCHED:
-        sharing.share(tx, case.joint, tx.actor, own.id)
+        joint_sharing.share(tx, case.joint, tx.actor, own.id)
 
 
 def _ask(tx: Transaction, need: Need, evidence: Evidence, keys: Mapping[str, str]) -> Evidence:
@@ -264,7 +265,7 @@ def _fill_in(tx: Transaction, draft: Draft, item: ServiceItem, need: Need, conte
 def _require_keys(need: Need, draft: Draft, item: ServiceItem) -> None:
     """Raise `InvalidInput` if answers that the register needs are missing or wrong, because it would find nothing."""
     faults = _faults_by_field(draft.form, item)
-    missing = {name: forms.fault(f"/form/{forms.escaped(name)}", "required", True) for name in need.keys}
+    missing = {name: validation.fault(f"/form/{validation.escaped(name)}", "required", True) for name in need.keys}
     wrong = [faults.get(name) or missing[name] for name in need.keys if name in faults or name not in draft.form]
     if wrong:
         raise InvalidInput(wrong)
@@ -276,13 +277,13 @@ def _fields_of_keys(need: Need, item: ServiceItem) -> list[str]:
     If one of them is the number of a document, the field that says which kind of document it is follows.
     """
     properties = item.description["form"]["properties"]
-    kinds = [properties[name][forms.DOCUMENT] for name in need.keys if forms.DOCUMENT in properties[name]]
+    kinds = [properties[name][validation.DOCUMENT] for name in need.keys if validation.DOCUMENT in properties[name]]
     return [*need.keys, *kinds]
 
 
 def _faults_by_field(form: Mapping[str, Any], item: ServiceItem) -> dict[str, Fault]:
     try:
-        forms.require_valid(forms.as_meant(dict(form), item.validator), item.validator)
+        validation.require_valid(validation.as_meant(dict(form), item.validator), item.validator)
     except InvalidInput as error:
         return {fault["pointer"].removeprefix("/form/").partition("/")[0]: fault for fault in error.faults}
     return {}
@@ -294,7 +295,7 @@ def sources_for(tx: Transaction, item: ServiceItem) -> dict[str, Need]:
     If several parts of a joint item need a document, it is requested for the first one.
     """
     found: dict[str, Need] = {}
-    for described, fields, is_later in offering.asked(tx.catalogue, item.description):
+    for described, fields, is_later in fetchable_documents.asked(tx.catalogue, item.description):
         own = fields or {name: name for name in described["form"]["properties"]}
         sources = [] if is_later else sources_of(described, tx.catalogue).values()
         for source in sources:
@@ -354,7 +355,7 @@ def _view(
         may = _may(evidence, content, is_changed=is_changed)
         seen = views.evidence_view(evidence, content, tx.catalogue, may, is_shown=True)
     form = need.form_of(draft)
-    compared = checking.compared_with(need.item, document, source.paper, form, content.fields, tx.catalogue)
+    compared = form_comparison.compared_with(need.item, document, source.paper, form, content.fields, tx.catalogue)
     return (
         seen
         | views.source_view(source, tx.catalogue, name, need.keys)
@@ -364,7 +365,7 @@ def _view(
             "own": [need.fields[field] for key, field in source.keys.items() if key in holders_of(source.paper)],
             "is_changed": is_changed,
             "issued_by": issuer_in(source.paper, content.fields),
-            "check": checking.view(compared, need.item, None),
+            "check": form_comparison.view(compared, need.item, None),
         }
     )
 

@@ -6,29 +6,29 @@ from typing import Any
 
 from contracts import access
 from contracts.errors import NotFound
-from services.cases import draft_access, forms, looks
-from services.cases.attachments import merging
+from services.cases import access_log, draft_access, validation
+from services.cases.attachments import joint_documents
 from services.cases.attachments import store as attachments
-from services.cases.catalogue.costs import costs_of
+from services.cases.catalogue.fees import costs_of
 from services.cases.conditions.views import hindrances_in
 from services.cases.declarations.domain import described
 from services.cases.documents.views import documents_view
 from services.cases.drafts import evidence, store
+from services.cases.drafts.already_filed import not_found
 from services.cases.drafts.domain import MOST_DRAFTS, Draft
-from services.cases.drafts.existing import list_existing
-from services.cases.drafts.filed import not_found
+from services.cases.drafts.existing_applications import list_existing
 from services.cases.drafts.views import draft_view, listed_view, named_in
-from services.cases.evidence import domain, offering
+from services.cases.duplicate_claims.queries import list_typed
+from services.cases.evidence import domain, fetchable_documents
 from services.cases.evidence.views import fetched_in
-from services.cases.repeats.queries import list_typed
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.states import COUNTER
+from services.cases.workflow import roles
+from services.cases.workflow.states import COUNTER
 
 
 def list_drafts(tx: Transaction, item: str | None = None) -> dict[str, Any]:
     """List all drafts, the last changed first. There is no paging, because there are at most `MOST_DRAFTS`."""
-    applicant = people.applicant_of(tx.actor)
+    applicant = roles.applicant_of(tx.actor)
     most = MOST_DRAFTS * draft_access.share_of(applicant.subject)
     rows = store.list_of(tx.session, applicant.subject, item, tx.now, most)
     mine = [
@@ -50,11 +50,11 @@ def get_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
     item, because a clerk skips the page that shows them. `repeats` are cases that have the same answers.
     """
     draft = load_draft(tx, draft_id)
-    looks.note_own(tx, draft.applicant, access.DRAFT)
+    access_log.note_own(tx, draft.applicant, access.DRAFT)
     item = tx.item(draft.item, draft.item_version)
-    answers = forms.only_asked(draft.form, item.validator)
-    asked = merging.described(tx.catalogue, item, answers)
-    offered = offering.described(tx, asked)
+    answers = validation.only_asked(draft.form, item.validator)
+    asked = joint_documents.described(tx.catalogue, item, answers)
+    offered = fetchable_documents.described(tx, asked)
     registers = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registers if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]
@@ -63,17 +63,17 @@ def get_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
         "draft": draft_view(draft, tx),
         "item": described(asked | ({"fetched": fetched} if fetched else {})),
         "documents": documents_view(asked, files, fetched=fetched_in(registers)),
-        "faults": forms.faults_in(answers, item.validator),
+        "faults": validation.faults_in(answers, item.validator),
         "registers": registers,
         "hindrances": hindrances_in(tx, item, answers),
         "costs": costs_of(tx.catalogue, item, answers),
         "existing": list_existing(tx, item) if tx.actor.channel == COUNTER else [],
-        "repeats": list_typed(tx, item.code, answers, draft.id) if people.is_clerk_at_counter(tx.actor) else [],
+        "repeats": list_typed(tx, item.code, answers, draft.id) if roles.is_clerk_at_counter(tx.actor) else [],
     }
 
 
 def load_draft(tx: Transaction, draft_id: str) -> Draft:
-    applicant, known = people.applicant_of(tx.actor), draft_access.require_id(draft_id)
+    applicant, known = roles.applicant_of(tx.actor), draft_access.require_id(draft_id)
     draft = store.load(tx.session, tx.seals.drafts, known, applicant.subject)
     if draft is None:
         raise not_found(tx, known)

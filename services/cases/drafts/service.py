@@ -10,14 +10,14 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
 from services.cases.drafts import commands as draft_commands
-from services.cases.drafts import confirming, evidence, filled, handover, renewing
+from services.cases.drafts import device_handover, evidence, quick_filing, registry_values, renewal
 from services.cases.drafts import queries as draft_queries
 
 
 class DraftEntrypoints(CasesBase):
     list_drafts = rpc_of_filer(draft_queries.list_drafts)
     get_draft = rpc_of_filer(draft_queries.get_draft)
-    save_draft = rpc_of_filer(filled.save_draft)
+    save_draft = rpc_of_filer(registry_values.save_draft)
 
     @rpc
     def begin_draft(
@@ -67,13 +67,13 @@ class DraftEntrypoints(CasesBase):
         ID number as `identity` has confirmed it.
         """
         with self.transaction(id_number) as tx:
-            return confirming.begin(tx, id, item, account, typed)
+            return quick_filing.begin(tx, id, item, account, typed)
 
-    fill_in_draft = rpc_in_transaction(confirming.fill_in)
-    renew_certificate = rpc_in_transaction(renewing.renew_certificate)
-    hand_over_draft = rpc_in_transaction(handover.offer)
-    get_handover = rpc_in_transaction(handover.look)
-    take_over_draft = rpc_in_transaction(handover.take)
+    fill_in_draft = rpc_in_transaction(quick_filing.fill_in)
+    renew_certificate = rpc_in_transaction(renewal.renew_certificate)
+    hand_over_draft = rpc_in_transaction(device_handover.offer)
+    get_handover = rpc_in_transaction(device_handover.look)
+    take_over_draft = rpc_in_transaction(device_handover.take)
 
     @on_due(draft_commands.LOOK_AFTER)
     def on_draft_due(self, session: Session, due: Due) -> None:

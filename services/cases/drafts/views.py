@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.cases.beneficiary_name import LONGEST
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import Draft, Merge
-from services.cases.named import LONGEST
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 

@@ -19,11 +19,11 @@ from contracts.envelope import MAX_TEXT, Envelope
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted, ServiceError
 from contracts.events import EvidenceAnswered, EvidenceAnswerRefused
 from contracts.evidence import ANSWER_SCOPE
-from services.cases.changing import lock
+from services.cases.case_changes import lock
 from services.cases.draft_access import id_in
 from services.cases.evidence import commands, domain, metrics, store
 from services.cases.evidence.answer_keys import AnswerKeys
-from services.cases.evidence.case import tell_source
+from services.cases.evidence.case_events import tell_source
 from services.cases.evidence.domain import Evidence
 from services.cases.evidence.sources import schema_of
 from services.cases.transaction import Transaction

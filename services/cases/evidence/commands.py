@@ -16,16 +16,16 @@ from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput, NotFound
 from contracts.events import CaseEvidenceAnswered, CaseEvidenceOverdue, EvidenceOverdue
 from services.cases import store as cases
+from services.cases.case_changes import as_platform, enter, lock_or_put_off
 from services.cases.catalogue.evidence_kinds import holders_in
-from services.cases.changing import as_platform, enter, lock_or_put_off
 from services.cases.draft_access import id_in
-from services.cases.evidence import answering, domain, sharing, store
-from services.cases.evidence.case import LIMIT, give_time, lock_owner, take_back, tell_source
+from services.cases.evidence import domain, joint_sharing, source_answers, store
+from services.cases.evidence.case_events import LIMIT, give_time, lock_owner, take_back, tell_source
 from services.cases.evidence.domain import Answer, Content, Evidence
 from services.cases.sources import commands as source_commands
 from services.cases.transaction import Transaction
-from services.cases.work import states
-from services.cases.work.case import Case
+from services.cases.workflow import states
+from services.cases.workflow.case import Case
 
 CASE_ENDED: Final = "case-ended"
 
@@ -34,13 +34,13 @@ def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> dic
     """Save a source's answer to one request, sent by its program or officer. A repeated answer changes nothing."""
     known = id_in(evidence_id)
     found = store.load(tx.session, tx.seals.evidence, known) if known else None
-    if found is None or not answering.is_source(tx, found[0]):
+    if found is None or not source_answers.is_source(tx, found[0]):
         raise NotFound("evidence", str(evidence_id)[:64])
-    allowed = answering.allowed_to(tx, found[0])
+    allowed = source_answers.allowed_to(tx, found[0])
     if allowed is None:
         raise NotFound("evidence", str(evidence_id)[:64])
-    given = answering.read(said, found[0], tx.catalogue, day_of(tx.now), allowed)
-    answering.require_of_today(said, *found)
+    given = source_answers.read(said, found[0], tx.catalogue, day_of(tx.now), allowed)
+    source_answers.require_of_today(said, *found)
     evidence = take_answer(tx, found[0].id, given)
     source_commands.withdraw(tx.session, evidence.id, tx.now)
     return {"id": evidence.id, "status": evidence.status}
@@ -61,11 +61,11 @@ def take_answer(tx: Transaction, evidence_id: str, given: Answer) -> Evidence:
         return evidence
     if case is None:
         return _save_answer(tx, evidence, content, given)
-    others = sharing.waiting_with(tx, case, evidence, content)
+    others = joint_sharing.waiting_with(tx, case, evidence, content)
     answered = _take_answer(tx, case, evidence, content, given)
     for each, asked, allowed in others:
         own = replace(given, fields=allowed.narrow(given.fields))
-        _take_answer(tx, sharing.lock_part(tx.session, each.number), each, asked, own, joint=case.joint)
+        _take_answer(tx, joint_sharing.lock_part(tx.session, each.number), each, asked, own, joint=case.joint)
     return answered
 
 

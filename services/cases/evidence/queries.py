@@ -12,23 +12,32 @@ from contracts import access
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from contracts.regions import area_of
-from services.cases import looks
+from services.cases import access_log
 from services.cases import store as cases
+from services.cases.beneficiary_name import list_named
 from services.cases.case_number import is_case_number
-from services.cases.comparing import Compared, differences
 from services.cases.draft_access import id_in
-from services.cases.evidence import answering, checking, domain, fitting, offering, sharing, store, views
+from services.cases.evidence import (
+    domain,
+    fetchable_documents,
+    form_comparison,
+    form_match,
+    joint_sharing,
+    source_answers,
+    store,
+    views,
+)
 from services.cases.evidence.domain import EXPIRED, Content, Evidence
 from services.cases.evidence.sources import sources_of
-from services.cases.named import list_named
+from services.cases.evidence_comparison import Compared, differences
 from services.cases.results import queries as results
 from services.cases.sources import store as source_store
 from services.cases.sources.agreements import allowing
 from services.cases.store import load_history
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
-from services.cases.work.case import Case
-from services.cases.work.requests import requests_in
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import requests_in
 
 _UNSEEN = frozenset({domain.PROVIDED, domain.DECLINED})
 """The states of evidence in which only the applicant can see the content."""
@@ -39,7 +48,7 @@ def list_of_case(tx: Transaction, number: str, purpose: str | None = None) -> li
     found = cases.load_case_with_form(tx.session, number) if is_case_number(number) else None
     if found is None:
         raise NotFound("case", str(number)[:64])
-    people.require_visible(tx.actor, found[0])
+    roles.require_visible(tx.actor, found[0])
     return evidence_of(tx, *found, purpose)
 
 
@@ -69,31 +78,33 @@ def evidence_of(
     sources = sources_of(item.description, tx.catalogue)
     if not sources:
         return []
-    is_own = states.CITIZEN in people.parts_of(tx.actor, case)
+    is_own = states.CITIZEN in roles.parts_of(tx.actor, case)
     is_open = case.status in states.OPEN
     there = {
         each.document: (each, content)
         for each, content in store.list_of_case(tx.session, tx.seals.evidence, case.number)
         # a replica of the former release may have kept somebody else's document when the form was corrected
-        if not (is_open and fitting.is_outdated(sources.get(each.document), form, content))
+        if not (is_open and form_match.is_outdated(sources.get(each.document), form, content))
     }
-    reasons = checking.reasons_of(tx.session, tx.seals.evidence, [each for each, _ in there.values()]) if there else {}
+    reasons = (
+        form_comparison.reasons_of(tx.session, tx.seals.evidence, [each for each, _ in there.values()]) if there else {}
+    )
     left = [source for document, source in sources.items() if document not in there]
-    askable = {each.document for each in offering.askable(tx, left, case.item)}
+    askable = {each.document for each in fetchable_documents.askable(tx, left, case.item)}
     certificates = [
         each.origin_id for each, _ in there.values() if each.origin == domain.CERTIFICATE and each.origin_id
     ]
     taken_back = results.taken_back(tx.session, certificates)
     may_act = is_own and is_open
     needs = (
-        sharing.needs_of(tx, case.joint)
-        if may_act and case.joint and sharing.acts_for_all(tx.session, tx.actor, case)
+        joint_sharing.needs_of(tx, case.joint)
+        if may_act and case.joint and joint_sharing.acts_for_all(tx.session, tx.actor, case)
         else []
     )
     shown: list[dict[str, Any]] = []
     answering_since = None if is_own or not there else _answering_since(tx, case)
     for document, source in sources.items():
-        also_for = sharing.also_for(tx, needs, case, source, form)
+        also_for = joint_sharing.also_for(tx, needs, case, source, form)
         if document not in there:
             if document in askable:
                 offered = views.offered_view(source, tx.catalogue, [domain.CONSENT] if may_act else [])
@@ -101,15 +112,15 @@ def evidence_of(
             continue
         evidence, content = there[document]
         is_shown = is_own or (evidence.status not in _UNSEEN and not _is_since(evidence, answering_since))
-        compared = checking.compared_with(
+        compared = form_comparison.compared_with(
             item.description, document, evidence.paper, form, content.fields if is_shown else {}, tx.catalogue
         )
         may = _may(evidence, content, compared) if may_act else []
         seen = views.evidence_view(evidence, content, tx.catalogue, may, is_shown=is_shown)
         seen |= {"is_taken_back": evidence.origin_id in taken_back, "also_for": also_for}
-        shown.append(seen | {"check": checking.view(compared, item.description, reasons.get(evidence.id))})
+        shown.append(seen | {"check": form_comparison.view(compared, item.description, reasons.get(evidence.id))})
     if any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown):
-        looks.note(tx, case, access.EVIDENCE, purpose)
+        access_log.note(tx, case, access.EVIDENCE, purpose)
     return shown
 
 
@@ -150,8 +161,8 @@ def get_request(tx: Transaction, evidence_id: object) -> dict[str, Any]:
     _require_source(tx.actor)
     known = id_in(evidence_id)
     found = store.load(tx.session, tx.seals.evidence, known) if known else None
-    is_asked = found is not None and answering.is_source(tx, found[0])
-    allowed = answering.allowed_to(tx, found[0]) if found and is_asked else None
+    is_asked = found is not None and source_answers.is_source(tx, found[0])
+    allowed = source_answers.allowed_to(tx, found[0]) if found and is_asked else None
     if found is None or allowed is None:
         raise NotFound("evidence", str(evidence_id)[:64])
     evidence, content = found
@@ -159,7 +170,7 @@ def get_request(tx: Transaction, evidence_id: object) -> dict[str, Any]:
         return views.one_request_view(evidence, tx.catalogue, {}, allowed)
     case = cases.load_case(tx.session, evidence.number)
     if case is not None:
-        looks.note_source(tx, case)
+        access_log.note_source(tx, case)
     return views.one_request_view(evidence, tx.catalogue, content.keys, allowed)
 
 
@@ -171,10 +182,10 @@ def list_own_evidence(
 
     The access is logged if the reader is somebody who acts for them, or a program of another organisation.
     """
-    if not tx.actor.subject or people.is_program(tx.actor) or tx.actor.mandate is not None:
+    if not tx.actor.subject or roles.is_program(tx.actor) or tx.actor.mandate is not None:
         raise NotPermitted("list_own_evidence")
     size = pagination.require_limit(limit)
-    looks.note_own(tx, tx.actor.subject, access.EVIDENCE)
+    access_log.note_own(tx, tx.actor.subject, access.EVIDENCE)
     rows = store.list_of_applicant(tx.session, tx.actor.subject, _place(cursor), size + 1, with_drafts=with_drafts)
     named = list_named(tx, [each.number for each in rows[:size]])
     return pagination.page(
@@ -186,7 +197,7 @@ def list_own_evidence(
 
 
 def _require_source(actor: Actor) -> tuple[str, str]:
-    source = answering.source_of(actor)
+    source = source_answers.source_of(actor)
     if source is None:
         raise NotPermitted("answer_evidence")
     return source

@@ -13,14 +13,14 @@ from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from contracts.envelope import Envelope
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.evidence import bus_answers, consenting, deciding, metrics, sharing
+from services.cases.evidence import applicant_decisions, bus_answers, consent, joint_sharing, metrics
 from services.cases.evidence import commands as evidence_commands
 from services.cases.evidence import queries as evidence_queries
 from services.cases.evidence import store as evidence_store
 from services.cases.evidence.answer_keys import AnswerKeys
-from services.cases.evidence.case import LEFT, LIMIT
-from services.cases.evidence.rechecking import recheck
-from services.cases.evidence.releasing import release_uncovered
+from services.cases.evidence.case_events import LEFT, LIMIT
+from services.cases.evidence.recheck import recheck
+from services.cases.evidence.uncovered_requests import release_uncovered
 
 
 class EvidenceEntrypoints(CasesBase):
@@ -34,7 +34,7 @@ class EvidenceEntrypoints(CasesBase):
     def consent_to_evidence(self, number: str, document: str, id_number: str | None = None) -> dict[str, Any]:
         """Record a consent. `id_number` is the applicant's ID number as `identity` has confirmed it."""
         with self.transaction(id_number) as tx, evidence_queries.telling_acts(tx, number, document):
-            return consenting.consent(tx, number, document)
+            return consent.consent(tx, number, document)
 
     @rpc
     def decide_on_evidence(self, number: str, document: str, action: str, reason: str | None = None) -> dict[str, Any]:
@@ -43,7 +43,7 @@ class EvidenceEntrypoints(CasesBase):
         `action` is `use`, `decline` or `withdraw`. `reason` explains differences from the form.
         """
         with self.transaction() as tx, evidence_queries.telling_acts(tx, number, document):
-            return deciding.decide(tx, number, document, action, reason)
+            return applicant_decisions.decide(tx, number, document, action, reason)
 
     @rpc
     def correct_by_evidence(
@@ -60,7 +60,7 @@ class EvidenceEntrypoints(CasesBase):
         `account`, the answer of `identity.get_known_facts` for the applicant.
         """
         with self.transaction(account=account) as tx, evidence_queries.telling_acts(tx, number, document):
-            return deciding.correct_form(tx, number, document, fields, versions)
+            return applicant_decisions.correct_form(tx, number, document, fields, versions)
 
     list_own_evidence = rpc_in_transaction(evidence_queries.list_own_evidence)
     list_evidence_requests = rpc_in_transaction(evidence_queries.list_requests)
@@ -88,7 +88,7 @@ class EvidenceEntrypoints(CasesBase):
 
     @on_due(LEFT)
     def on_evidence_left(self, session: Session, due: Due) -> None:
-        sharing.ask_for_next(self.within(session), due)
+        joint_sharing.ask_for_next(self.within(session), due)
 
     @timer(interval=scaled(5), ends_things=True)
     def release_uncovered_evidence(self) -> None:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from services.cases import forms
-from services.cases.catalogue import papers
+from services.cases import validation
+from services.cases.catalogue import document_kinds
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import stated_in
@@ -47,7 +47,7 @@ def _source(document: Mapping[str, Any], item: Mapping[str, Any], catalogue: Cat
 
 
 def _givers(proofs: list[str], item: Mapping[str, Any], catalogue: Catalogue) -> Iterator[tuple[str, str, str, bool]]:
-    known = {**item.get("papers", {}), **papers.shipped()}
+    known = {**item.get("papers", {}), **document_kinds.shipped()}
     for paper in proofs:
         issuer = catalogue.issuer_of(paper)
         if issuer is not None:
@@ -88,7 +88,7 @@ def form_of(paper: str, catalogue: Catalogue, allowed: Collection[str] | None = 
     return {"properties": properties, "required": [name for name in required if name in names]}
 
 
-_OF_FORM = (forms.NOT_ASKED, forms.DOCUMENT)
+_OF_FORM = (validation.NOT_ASKED, validation.DOCUMENT)
 """Rules that refer to other fields of the item's form. They are removed, because an answer does not have those
 fields."""
 

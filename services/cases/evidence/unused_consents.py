@@ -10,10 +10,10 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final
 
 from services.cases.catalogue.model import ServiceItem
-from services.cases.evidence import domain, offering
-from services.cases.evidence.consenting import NO_AGREEMENT, is_own
+from services.cases.evidence import domain, fetchable_documents
+from services.cases.evidence.consent import NO_AGREEMENT, is_own
 from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.fitting import ANSWERS_CHANGED, fits
+from services.cases.evidence.form_match import ANSWERS_CHANGED, fits
 from services.cases.evidence.sources import sources_of
 from services.cases.transaction import Transaction
 
@@ -40,7 +40,7 @@ def find_unused(
     reasons = {document: ANSWERS_CHANGED for document in lost if document not in documents}
     # evidence that is taken over from the draft needs no new consent
     left = [each for each in documents if each not in kept or kept[each].status in domain.MAY[domain.CONSENT]]
-    askable = offering.askable(tx, [sources[each] for each in left if each in sources], item.code)
+    askable = fetchable_documents.askable(tx, [sources[each] for each in left if each in sources], item.code)
     for document in left:
         if document in kept and not kept[document].may(domain.CONSENT):
             reasons[document] = ASKED_TOO_OFTEN

@@ -7,20 +7,20 @@ from dataclasses import replace
 from typing import Any, Final
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases import commands, draft_access, forms
+from services.cases import commands, draft_access, validation
 from services.cases.application import Application
 from services.cases.case_number import is_case_number
 from services.cases.drafts import commands as drafts
 from services.cases.idempotency import is_repeat, joint_case_filed_with, require_key
-from services.cases.joint import filing, queries
-from services.cases.joint.filing import JointFiling
-from services.cases.joint.submitting import submit
+from services.cases.joint import application_checks, queries
+from services.cases.joint.application_checks import JointFiling
+from services.cases.joint.submission import submit
 from services.cases.joint_parts import domain, store
 from services.cases.joint_parts.domain import Part, Progress
 from services.cases.prefilling import commands as prefilling
 from services.cases.transaction import Transaction
-from services.cases.work.people import applicant_of
-from services.cases.work.states import CITIZEN
+from services.cases.workflow.roles import applicant_of
+from services.cases.workflow.states import CITIZEN
 
 ACTIONS: Final = ("withdraw", "correct")
 
@@ -66,7 +66,9 @@ def submit_joint_draft(
             raise NotFound("draft", draft_id)
         return queries.whole_view(tx, found[0])
     begun = tx.open_item(asked.item, asked.item_version)
-    return submit_joint_case(tx, filing.prepare(tx.catalogue, tx.actor, asked, tx.places, begun), is_whole=is_whole)
+    return submit_joint_case(
+        tx, application_checks.prepare(tx.catalogue, tx.actor, asked, tx.places, begun), is_whole=is_whole
+    )
 
 
 def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | None, form: object) -> dict[str, Any]:
@@ -81,12 +83,12 @@ def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | 
     if joint is None or not roles:
         raise NotFound("joint case", number)
     if action not in ACTIONS:
-        raise InvalidInput([forms.fault("/action", "enum", list(ACTIONS))])
+        raise InvalidInput([validation.fault("/action", "enum", list(ACTIONS))])
     if CITIZEN not in roles:
         raise NotPermitted(action)
     chosen = [each for each in parts if part is None or each.item == part]
     if not chosen or (action == "correct" and part is None):
-        raise InvalidInput([forms.fault("/part", "enum", [each.item for each in parts])])
+        raise InvalidInput([validation.fault("/part", "enum", [each.item for each in parts])])
     if action == "correct":
         (state,) = (each for each in domain.progress(parts) if each.part is chosen[0])
         _correct(tx, number, state, form, domain.actions_of(parts))
@@ -105,8 +107,8 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
         status = part.case.status if part.case else progress.state
         raise ActionNotAllowed("correct", status, actions)
     item = tx.item(part.item, part.item_version)
-    form = forms.as_filed(form, item.validator)
-    forms.require_valid(form, item.validator)
+    form = validation.as_filed(form, item.validator)
+    validation.require_valid(form, item.validator)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
     store.save_form(tx.session, number, part.item, form)
     prefilling.note_corrected(tx, number, item, form, joint=number)

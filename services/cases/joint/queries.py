@@ -9,24 +9,24 @@ from chassis.util.pagination import decode, page, require_limit
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import NotFound, NotPermitted
-from services.cases import forms, looks
+from services.cases import access_log, validation
 from services.cases.case_number import is_case_number
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.documents import joint as joint_documents
-from services.cases.evidence import sharing
+from services.cases.evidence import joint_sharing
 from services.cases.joint_parts import domain, store
 from services.cases.joint_parts.domain import JointCase, Part, Progress
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, entry_view, promise_view, readable, time_view, unused_view
-from services.cases.work import people, states
-from services.cases.work.case import Case
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
 
 _REASONED: Final = ("case.refused", "case.not-accepted")
 
 
 def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the applicant's own joint cases with their progress, the newest first."""
-    if not tx.actor.subject or people.is_program(tx.actor):
+    if not tx.actor.subject or roles.is_program(tx.actor):
         raise NotPermitted("list_joint_cases")
     size, before = require_limit(limit), decode(cursor, is_case_number)
     # a mandate is for one item or one case; a mandate for a single case shows no joint cases
@@ -64,7 +64,7 @@ def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
         raise NotFound("joint case", number)
     if not part.is_held:
         raise NotFound("part", item)
-    looks.note_own(tx, joint.applicant, access.CASE)
+    access_log.note_own(tx, joint.applicant, access.CASE)
     described = tx.item(part.item, part.item_version).description
     form, _ = store.load_held(tx.session, number, item)
     return {"item": described, "form": form}
@@ -79,7 +79,7 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     seen = {part.case.number for part in parts if part.case and _is_seen(tx.actor, joint, part.case)}
     for part in parts:
         if part.case is not None and part.case.number in seen:
-            looks.note(tx, part.case, access.HISTORY)
+            access_log.note(tx, part.case, access.HISTORY)
     progress = domain.progress(parts)
     before = _open_before(tx.actor, roles, parts, seen)
     items = {part.item: tx.item(part.item, part.item_version) for part in parts}
@@ -122,8 +122,8 @@ def with_documents(tx: Transaction, whole: dict[str, Any]) -> dict[str, Any]:
     number, parts = whole["number"], store.load_parts(tx.session, whole["number"])
     shown = joint_documents.list_documents(tx, number, parts)
     there = {each["code"] for each in shown["documents"]["asked"] if each["files"]}
-    unseen = sharing.list_unseen(tx, number)
-    unsettled = sharing.list_unsettled(tx, number, parts, there)
+    unseen = joint_sharing.list_unseen(tx, number)
+    unsettled = joint_sharing.list_unsettled(tx, number, parts, there)
     return whole | shown | {"unseen_evidence": unseen, "unsettled_evidence": unsettled}
 
 
@@ -163,7 +163,7 @@ def joint_view(joint: JointCase, progress: list[Progress], catalogue: Catalogue)
 def _is_seen(actor: Actor, joint: JointCase, case: Case) -> bool:
     """Return whether the actor may read the history of this part. Officers may do so for parts of their own
     department."""
-    return actor.subject == joint.applicant or bool(people.parts_of(actor, case))
+    return actor.subject == joint.applicant or bool(roles.parts_of(actor, case))
 
 
 def _open_before(actor: Actor, roles: Sequence[str], parts: Sequence[Part], seen: set[str]) -> set[str]:
@@ -262,4 +262,4 @@ def differing_answers(
 
 def _asks(item: ServiceItem, field: str, answers: Mapping[str, Any]) -> bool:
     properties = item.description["form"]["properties"]
-    return field in properties and forms.is_asked(properties[field], answers)
+    return field in properties and validation.is_asked(properties[field], answers)

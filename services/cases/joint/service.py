@@ -8,7 +8,7 @@ from chassis.runtime.rpc import rpc
 from contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.application import Application
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.joint import commands, filing, queries
+from services.cases.joint import application_checks, commands, queries
 
 
 class JointEntrypoints(CasesBase):
@@ -34,7 +34,7 @@ class JointEntrypoints(CasesBase):
         asked = Application(item, form, idempotency_key, item_version, documents, consents, declarations)
         begun = self._open_item(item, item_version)
         try:
-            wanted = filing.prepare(self.catalogue, self.actor, asked, self._places, begun)
+            wanted = application_checks.prepare(self.catalogue, self.actor, asked, self._places, begun)
         except (InvalidInput, ItemVersionOutdated):
             with self.transaction() as tx:
                 before = commands.find_filed(tx, asked)

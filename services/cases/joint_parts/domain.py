@@ -14,9 +14,9 @@ from datetime import datetime
 from typing import Final
 
 from contracts.actors import Actor
-from services.cases.work.case import Case
-from services.cases.work.people import is_of_department, is_program
-from services.cases.work.states import CITIZEN, CLERK, ENDED, OFFICER, OPEN, PROGRAM, WITHDRAWN
+from services.cases.workflow.case import Case
+from services.cases.workflow.roles import is_of_department, is_program
+from services.cases.workflow.states import CITIZEN, CLERK, ENDED, OFFICER, OPEN, PROGRAM, WITHDRAWN
 
 WAITING: Final = "waiting"
 NOT_BEGUN: Final = "not_begun"

@@ -14,7 +14,7 @@ from sqlalchemy import Row, text
 from chassis.db.database import Session
 from contracts.actors import Actor
 from services.cases.joint_parts.domain import JointCase, Part
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 
 class Held(NamedTuple):

@@ -12,16 +12,16 @@ from typing import Any, Final
 from chassis.util.pagination import decode, encode, page
 from contracts.errors import NotPermitted
 from services.cases.case_number import is_case_number
+from services.cases.casework import staff
 from services.cases.catalogue.model import Catalogue
-from services.cases.handling import staff
-from services.cases.lists import queries, store, wanted
-from services.cases.lists.decisions import times_of_decisions
+from services.cases.lists import filters, queries, store
+from services.cases.lists.decision_times import times_of_decisions
+from services.cases.lists.filters import LIMIT, Wanted
 from services.cases.lists.store import Scope
-from services.cases.lists.wanted import LIMIT, Wanted
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, time_view
-from services.cases.work import people, states
-from services.cases.work.case import Case
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
 
 OPERATOR: Final = "operator"
 A_PAGE: Final = 500
@@ -43,7 +43,7 @@ def list_rows(
     Raise `NotPermitted` if the reader may not export the list, or `InvalidInput`.
     """
     what, scope = _asked(tx, asked)
-    found = queries.find(tx, scope, what, with_notes=people.is_staff(tx.actor))
+    found = queries.find(tx, scope, what, with_notes=roles.is_staff(tx.actor))
     rows = store.list_cases(tx.session, scope, what, found, _after(what, cursor), A_PAGE + 1)
     if end is not None:
         # compare with `end` itself, because cases may have changed since it was read, and the next file begins exactly
@@ -66,14 +66,14 @@ def get_end(tx: Transaction, asked: Mapping[str, Any] | None, cursor: str | None
     Raise `NotPermitted` if the reader may not export the list, or `InvalidInput`.
     """
     what, scope = _asked(tx, asked)
-    found = queries.find(tx, scope, what, with_notes=people.is_staff(tx.actor))
+    found = queries.find(tx, scope, what, with_notes=roles.is_staff(tx.actor))
     # read the last row of this file and one more row, if there is one
     last = store.list_keys(tx.session, scope, what, found, _after(what, cursor), 2, skip=MOST_ROWS - 1)
     return {"next": encode(last[0]) if len(last) == 2 else None}
 
 
 def _asked(tx: Transaction, asked: Mapping[str, Any] | None) -> tuple[Wanted, Scope]:
-    what = wanted.read(asked)
+    what = filters.read(asked)
     if tx.actor.act is not None or tx.actor.mandate is not None:
         raise NotPermitted("export_cases")
     if tx.actor.has_role(states.OFFICER) and tx.actor.department:

@@ -16,10 +16,10 @@ from chassis.domain.region_filter import in_area
 from contracts.regions import area_of
 from services.cases import store as cases
 from services.cases.case_number import is_case_number
-from services.cases.handling import staff
+from services.cases.casework import staff
 from services.cases.lists.worklist import require_officer
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
+from services.cases.workflow import roles, states
 
 RESERVED: Final = timedelta(minutes=10)
 
@@ -85,7 +85,7 @@ def _from_there_or_the_top(tx: Transaction, after: str, is_first: bool, find: An
     require_officer(tx.actor)
     after = after if is_case_number(after) else ""
     case = cases.load_case(tx.session, after) if after else None
-    if is_first or case is None or case.due_on is None or not people.parts_of(tx.actor, case):
+    if is_first or case is None or case.due_on is None or not roles.parts_of(tx.actor, case):
         found: str | None = find(tx, date.min, after)
     else:
         found = find(tx, case.due_on, after) or find(tx, date.min, after)
@@ -107,5 +107,5 @@ def _take(tx: Transaction, due_on: date, number: str) -> str | None:
 
 def _values(tx: Transaction, due_on: date, number: str) -> dict[str, Any]:
     who = {"department": tx.actor.department, "me": tx.actor.subject, "area": area_of(tx.actor)}
-    who["adviser"] = people.party_of(str(tx.actor.department), tx.actor.subject)
+    who["adviser"] = roles.party_of(str(tx.actor.department), tx.actor.subject)
     return {**who, "represents": list(tx.actor.represents), "now": tx.now, "due_on": due_on, "number": number}

@@ -10,12 +10,12 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of
-from services.cases.handling.staff import REMEMBERED
-from services.cases.handling.staff_names import in_order
+from services.cases.casework.staff import REMEMBERED
+from services.cases.casework.staff_names import in_order
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
-from services.cases.work import states
-from services.cases.work.clock import OVERDUE
+from services.cases.workflow import states
+from services.cases.workflow.deadlines import OVERDUE
 
 MOST: Final = 200
 

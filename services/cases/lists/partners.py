@@ -7,17 +7,17 @@ from typing import Any
 
 from contracts import access
 from contracts.errors import InvalidInput
-from services.cases import looks, store
+from services.cases import access_log, store
 from services.cases.catalogue.model import ServiceItem
 from services.cases.documents import outstanding
-from services.cases.forms import fault
 from services.cases.partners.views import hide_ratings
 from services.cases.references import store as references
 from services.cases.transaction import Transaction
+from services.cases.validation import fault
 from services.cases.views import case_view
-from services.cases.work.case import Case
-from services.cases.work.requests import requests_in
-from services.cases.work.states import AWAITING, ENDED
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import requests_in
+from services.cases.workflow.states import AWAITING, ENDED
 
 
 def list_filed(tx: Transaction, reference: str | None) -> dict[str, Any]:
@@ -35,7 +35,7 @@ def list_filed(tx: Transaction, reference: str | None) -> dict[str, Any]:
         return {"items": [], "next": None}
     missing = list_missing(tx, case)
     if any(each.get("text") for each in missing):
-        looks.note(tx, case, access.HISTORY)
+        access_log.note(tx, case, access.HISTORY)
     return {"items": [hide_ratings(tx, case_view(case, tx.catalogue)) | {"missing": missing}], "next": None}
 
 

@@ -14,21 +14,21 @@ from contracts import typed
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
+from services.cases.beneficiary_name import list_named
 from services.cases.case_number import is_case_number
-from services.cases.forms import fault
-from services.cases.handling import staff
-from services.cases.handling.words import words_of
+from services.cases.casework import staff
+from services.cases.casework.tokenizer import words_of
 from services.cases.joint import queries as joint
-from services.cases.lists import numbers, partners, store, wanted
+from services.cases.lists import filters, number_search, partners, store
+from services.cases.lists.filters import LIMIT, Wanted
 from services.cases.lists.store import Found, Scope
-from services.cases.lists.wanted import LIMIT, Wanted
-from services.cases.named import list_named
 from services.cases.references import store as references
 from services.cases.results import photos, printed_numbers
 from services.cases.transaction import Transaction
+from services.cases.validation import fault
 from services.cases.views import case_view
-from services.cases.work import people, states
-from services.cases.work.case import Case
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
 
 MOST_ITEMS: Final = 50
 """The limit for items that match the words of a search. Further matches are ignored."""
@@ -49,7 +49,7 @@ def list_cases(
     `asked` has the filters by their names in the API's query. `name` is an officer's own, which colleagues read.
     """
     size = require_limit(limit)
-    what = wanted.read(asked)
+    what = filters.read(asked)
     if tx.actor.is_partner:
         return partners.list_filed(tx, what.reference)
     if tx.actor.is_case_system and what.assigned == "me" and what.handler is None:
@@ -57,15 +57,15 @@ def list_cases(
         what = replace(what, handler=tx.actor.department)
     after = decode(cursor, is_date_and_number if what.sort == LIMIT else is_case_number)
     staff.remember(tx)
-    if people.is_staff(tx.actor):
+    if roles.is_staff(tx.actor):
         staff.save_name(tx, name)
     scope = scope_of(tx.actor, what)
-    found = find(tx, scope, what, with_notes=people.is_staff(tx.actor))
+    found = find(tx, scope, what, with_notes=roles.is_staff(tx.actor))
     rows = store.list_cases(tx.session, scope, what, found, after, size + 1)
     if not rows:
         _require_known_items(tx, what)
     joint_views = joint.brief_views(tx, rows[:size])
-    is_for_staff = people.is_staff(tx.actor) or tx.actor.is_case_system
+    is_for_staff = roles.is_staff(tx.actor) or tx.actor.is_case_system
     named = list_named(tx, [case.number for case in rows[:size]]) if "applicant" in scope.columns else {}
     names = staff.names_of(tx, (case.assignee for case in rows))
     photo_states = photos.list_states(tx, rows[:size]) if tx.actor.is_case_system else {}
@@ -94,7 +94,7 @@ def scope_of(actor: Actor, what: Wanted) -> Scope:
     Raise `NotPermitted` if the actor has no list, or uses a filter that is only for staff.
     """
     columns = _seen_by(actor)
-    if what.assigned is not None and not (people.is_staff(actor) or actor.is_case_system):
+    if what.assigned is not None and not (roles.is_staff(actor) or actor.is_case_system):
         raise NotPermitted("list_cases")
     if what.found is not None and not columns and actor.has_role(states.OFFICER):
         # a clerk sees the cases of all departments, but a finding counts those of the officer's own
@@ -117,7 +117,7 @@ def _seen_by(actor: Actor) -> dict[str, str]:
     if actor.mandate is not None:
         common = {"applicant": actor.subject, "item": actor.mandate.item, "number": actor.mandate.case}
         return {name: value for name, value in common.items() if value is not None}
-    if people.is_program(actor):
+    if roles.is_program(actor):
         if not (actor.department and actor.has_scope("cases")):
             raise NotPermitted("list_cases")
         return {"department": actor.department}
@@ -141,7 +141,7 @@ def find(tx: Transaction, scope: Scope, what: Wanted, *, with_notes: bool) -> Fo
         return Found(numbers=tuple(references.find_cases(tx.session, what.reference)))
     if what.q is None:
         return None
-    ending = numbers.find_ending(tx.session, what.q, scope.columns.get("applicant"), scope.department)
+    ending = number_search.find_ending(tx.session, what.q, scope.columns.get("applicant"), scope.department)
     printed = printed_numbers.find_cases(tx, what.written or what.q) if with_notes else ()
     theirs = (*references.find_cases(tx.session, what.written or what.q), *printed, *ending)
     digits = typed.digits(what.q)

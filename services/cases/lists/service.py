@@ -6,18 +6,18 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from services.cases import named
+from services.cases import beneficiary_name
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.handling.words import words_of
-from services.cases.lists import export, persons, queries, store
+from services.cases.casework.tokenizer import words_of
+from services.cases.lists import export, person_search, queries, store
 from services.cases.progress.codes import ProgressKeys
 
 _NOTES_AT_ONCE = 500
 
 
 class ListEntrypoints(CasesBase):
-    get_named = rpc_in_transaction(named.list_named)
-    get_called = rpc_in_transaction(named.list_called)
+    get_named = rpc_in_transaction(beneficiary_name.list_named)
+    get_called = rpc_in_transaction(beneficiary_name.list_called)
     list_cases = rpc_in_transaction(queries.list_cases)
     list_case_rows = rpc_in_transaction(export.list_rows)
     get_end_of_case_rows = rpc_in_transaction(export.get_end)
@@ -26,7 +26,7 @@ class ListEntrypoints(CasesBase):
     def list_cases_of(self, applicant: object, reference: str | None = None) -> dict[str, Any]:
         keys = ProgressKeys(*self._cases_keys)
         with self.transaction() as tx:
-            return persons.list_cases_of(tx, applicant, reference, keys)
+            return person_search.list_cases_of(tx, applicant, reference, keys)
 
     @timer(interval=60)
     def read_notes(self) -> None:

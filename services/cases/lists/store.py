@@ -19,12 +19,12 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
 from contracts.regions import significant
-from services.cases.lists import turns
-from services.cases.lists.wanted import FILED, TURN, Wanted
-from services.cases.mending import found
-from services.cases.work.case import Case
-from services.cases.work.clock import DUE_SOON, OVERDUE
-from services.cases.work.states import AWAITS_APPLICANT, ENDED, OPEN
+from services.cases.lists import worklist_order
+from services.cases.lists.filters import FILED, TURN, Wanted
+from services.cases.reports.findings import list_filter
+from services.cases.workflow.case import Case
+from services.cases.workflow.deadlines import DUE_SOON, OVERDUE
+from services.cases.workflow.states import AWAITS_APPLICANT, ENDED, OPEN
 
 MOST_NOTES: Final = 200
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
@@ -119,7 +119,7 @@ def list_cases(
     if not keys:
         return []
     statement = f"SELECT {_COLUMNS} FROM cases WHERE number IN (SELECT number FROM ({keys}) AS keys)"  # noqa: S608
-    statement += f" ORDER BY {f'{turns.OF_CASE}, ' if wanted.sort == TURN else ''}{_order(wanted)}"
+    statement += f" ORDER BY {f'{worklist_order.OF_CASE}, ' if wanted.sort == TURN else ''}{_order(wanted)}"
     plain = Wanted(handler=wanted.handler, assigned=wanted.assigned, sort=wanted.sort, today=wanted.today)
     if found is not None or wanted != plain:
         return [Case(*row) for row in session.execute(text(statement), values)]
@@ -185,12 +185,12 @@ def _turns(wanted: Wanted, after: str | None) -> list[tuple[int, list[str]]]:
     behind = [condition for condition in (_BEHIND[_kind_of_place(wanted, after)],) if condition]
     if wanted.sort != TURN:
         return [(0, behind)]
-    first = turns.read(after).turn
+    first = worklist_order.read(after).turn
     # none of these cases is a colleague's
-    left_out = turns.COLLEAGUES if wanted.assigned in ("me", "nobody") else None
+    left_out = worklist_order.COLLEAGUES if wanted.assigned in ("me", "nobody") else None
     return [
         (turn, [condition, *(behind if turn == first else ())])
-        for turn, condition in turns.CONDITIONS
+        for turn, condition in worklist_order.CONDITIONS
         if turn >= first and turn != left_out
     ]
 
@@ -248,7 +248,7 @@ def _conditions(scope: Scope, wanted: Wanted, after: str | None) -> tuple[list[s
     said = _equalities(wanted) | _choices(wanted)
     said["channel"] = "channel = :channel" if wanted.channel else ""
     said["area"] = in_area() if scope.area else ""
-    said["found"] = found.condition(scope.department) if wanted.found else ""
+    said["found"] = list_filter.condition(scope.department) if wanted.found else ""
     said["region"] = "starts_with(region, :region)" if wanted.region else ""
     values: dict[str, Any] = {f"own_{name}": value for name, value in scope.columns.items()}
     values |= {name: _one_or_list(getattr(wanted, name)) for name in _SEVERAL}
@@ -257,7 +257,7 @@ def _conditions(scope: Scope, wanted: Wanted, after: str | None) -> tuple[list[s
     values |= {"assignee": wanted.assignee, "today": wanted.today}
     day, number = _place(wanted, after)
     values |= {"me": scope.me, "after": number, "after_day": day, "area": scope.area}
-    values |= found.values_of(wanted.found) if wanted.found else {}
+    values |= list_filter.values_of(wanted.found) if wanted.found else {}
     values["region"] = significant(wanted.region) if wanted.region else None
     # a case number begins with the date of its filing
     values |= {"since": _as_number(wanted.since), "until": _as_number(wanted.until, timedelta(days=1))}
@@ -304,7 +304,7 @@ def _place(wanted: Wanted, after: str | None) -> tuple[str | None, str]:
     if after is None or wanted.sort == FILED:
         return None, after or ""
     if wanted.sort == TURN:
-        place = turns.read(after)
+        place = worklist_order.read(after)
         return place.due_on.isoformat() if place.due_on else None, place.number
     day, _, number = after.partition(" ")
     return day or None, number
@@ -316,7 +316,7 @@ def _as_number(day: date | None, more: timedelta = timedelta()) -> str | None:
 
 def key_of(wanted: Wanted, case: Case, me: str = "") -> str:
     """Return the position of a case in the list, for a cursor. `me` is the reader of a worklist."""
-    turn = turns.turn_of(case, me, wanted.today) if wanted.today else 0
+    turn = worklist_order.turn_of(case, me, wanted.today) if wanted.today else 0
     return _key(wanted, case.number, case.due_on, turn)
 
 
@@ -324,7 +324,7 @@ def _key(wanted: Wanted, number: str, due_on: date | None, turn: int) -> str:
     if wanted.sort == FILED:
         return number
     if wanted.sort == TURN:
-        return str(turns.Place(turn, due_on, number))
+        return str(worklist_order.Place(turn, due_on, number))
     return f"{due_on.isoformat() if due_on else ''} {number}"
 
 

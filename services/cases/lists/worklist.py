@@ -15,24 +15,24 @@ from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
-from services.cases import forms
+from services.cases import validation
+from services.cases.casework import staff, staff_departure
+from services.cases.consultations import queries as opinions
+from services.cases.consultations.store import FOR_ME
 from services.cases.declarations.queries import list_to_check
 from services.cases.documents import outstanding
-from services.cases.handling import leaving, staff
 from services.cases.lists import officers, store
-from services.cases.lists.done import list_done
+from services.cases.lists.done_today import list_done
+from services.cases.lists.filters import LIMIT, TURN, Wanted
 from services.cases.lists.queries import is_date_and_number
 from services.cases.lists.store import Scope
-from services.cases.lists.wanted import LIMIT, TURN, Wanted
-from services.cases.opinions import queries as opinions
-from services.cases.opinions.store import FOR_ME
-from services.cases.taking_back.queries import list_waiting
+from services.cases.second_officer_confirmation.queries import list_waiting
 from services.cases.transaction import Transaction
 from services.cases.views import case_view
-from services.cases.work import reach, states
-from services.cases.work.case import Case
-from services.cases.work.clock import DUE_SOON, OVERDUE, stage_of
-from services.cases.work.states import SUPERVISOR
+from services.cases.workflow import request_delivery, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.deadlines import DUE_SOON, OVERDUE, stage_of
+from services.cases.workflow.states import SUPERVISOR
 
 ALL, MINE, FREE, LATE, ESCALATED = "all", "mine", "unassigned", "late", "escalated"
 PASSED, WAITING, TO_CHECK, TO_CONFIRM, OPINIONS = "overdue", "waiting", "to-check", "to-confirm", "opinions"
@@ -107,23 +107,23 @@ def list_work(
     (`lists.turns`).
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
-    applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose
-    applicant a request has not reached (`services.cases.reaching`). These are in the order of their time limits.
-    `to-check` has approved cases with unchecked declarations (`services.cases.declarations`), and
-    `to-confirm` those for which an officer waits for a colleague (`services.cases.taking_back`). `opinions` has the
-    cases on which the actor is asked for an opinion (`services.cases.opinions`). `done` is what the actor has done
-    today (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they
-    have done.
+    applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
+    request has not reached (`services.cases.applicant_contact`). These are in the order of their time limits.
+    `to-check` has approved cases with unchecked declarations (`services.cases.declarations`), and `to-confirm` those
+    for which an officer waits for a colleague (`services.cases.second_officer_confirmation`). `opinions` has the cases
+    on which the actor is asked for an opinion (`services.cases.consultations`). `done` is what the actor has done today
+    (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they have
+    done.
 
     `counts` in the answer has the number of cases for each filter, at most `MOST_COUNTED`; only supervisors get the one
-    for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted`
-    for anybody but officers, and `InvalidInput` for an unknown filter.
+    for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
+    anybody but officers, and `InvalidInput` for an unknown filter.
     """
     require_officer(tx.actor)
     _require_filter(shown)
     staff.remember(tx)
     staff.save_name(tx, name, username)
-    leaving.give_back_own(tx)
+    staff_departure.give_back_own(tx)
     if shown not in NOT_OPEN:
         return _list_open(tx, _wanted(tx, shown or ALL, assigned), cursor, limit)
     if shown == TO_CHECK:
@@ -165,7 +165,7 @@ def list_numbers(tx: Transaction, among: Mapping[str, Any], most: int) -> tuple[
     shown, assigned = among.get("shown"), among.get("assigned")
     _require_filter(shown)
     if shown in NOT_OPEN:
-        raise InvalidInput([forms.fault("/shown", "enum", [each for each in FILTERS if each not in NOT_OPEN])])
+        raise InvalidInput([validation.fault("/shown", "enum", [each for each in FILTERS if each not in NOT_OPEN])])
     wanted, after = _wanted(tx, shown or ALL, assigned), decode(among.get("cursor"), is_date_and_number)
     keys = store.list_keys(tx.session, _scope(tx), wanted, None, after, most + 1, skip=0)
     listed = page(keys, most, key=lambda key: key, view=lambda key: key.partition(" ")[2])
@@ -174,7 +174,7 @@ def list_numbers(tx: Transaction, among: Mapping[str, Any], most: int) -> tuple[
 
 def _require_filter(shown: object) -> None:
     if shown is not None and shown not in FILTERS:
-        raise InvalidInput([forms.fault("/shown", "enum", list(FILTERS))])
+        raise InvalidInput([validation.fault("/shown", "enum", list(FILTERS))])
 
 
 def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int | None) -> dict[str, Any]:
@@ -194,7 +194,7 @@ def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int |
             case_view(case, tx.catalogue)
             | staff.assigned_view(case, tx.actor, names)
             | {"lacking": len(lacking[case.number]), "working_days_left": _days_left(case, days_until)}
-            | ({"needs_call": True} if reach.is_held(case) else {})
+            | ({"needs_call": True} if request_delivery.is_held(case) else {})
         ),
     )
     return listed | _beside(tx, found)

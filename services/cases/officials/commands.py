@@ -11,19 +11,19 @@ from typing import Any, Final
 
 from contracts import access
 from contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
-from services.cases import commands, looks, store
+from services.cases import access_log, commands, store
 from services.cases.attachments import access as attachment_access
 from services.cases.attachments import commands as attachments
 from services.cases.attachments import store as attachment_store
-from services.cases.changing import require_case
-from services.cases.handling import notes, once
-from services.cases.officials.naming import in_name_of
+from services.cases.case_changes import require_case
+from services.cases.casework import idempotency, notes
+from services.cases.officials.delegation import in_name_of
 from services.cases.results import commands as results
 from services.cases.second_officer import store as requests
 from services.cases.second_officer.domain import REOPEN, REVOKE, Request
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.allowing import Versions
+from services.cases.workflow import roles
+from services.cases.workflow.permissions import Versions
 
 SECOND: Final = "/confirmed_by"
 
@@ -47,7 +47,7 @@ def act_for_official(
     and `IdempotencyKeyReused`.
     """
     named = in_name_of(tx, official)
-    if once.is_repeated(tx, idempotency_key, "act", number, action, official, note, details, confirmed_by):
+    if idempotency.is_repeated(tx, idempotency_key, "act", number, action, official, note, details, confirmed_by):
         return commands.present_after(tx, number, action)
     if confirmed_by is not None and action != REOPEN:
         raise InvalidInput([Fault(pointer=SECOND, rule="additionalProperties", value=False)])
@@ -58,7 +58,7 @@ def act_for_official(
         raise _naming_second(refusal) from refusal
     if acting.asked_by is not None:
         _note_request(acting, number, REOPEN, None, str(note), case["department"], case["region"])
-    looks.note_act(named, case["applicant"], number)
+    access_log.note_act(named, case["applicant"], number)
     return case
 
 
@@ -67,9 +67,9 @@ def add_note_for_official(
 ) -> None:
     """Add an internal note, which the colleagues read."""
     named = in_name_of(tx, official)
-    if not once.is_repeated(tx, idempotency_key, "note", number, words, official):
+    if not idempotency.is_repeated(tx, idempotency_key, "note", number, words, official):
         case = notes.save_note(named, number, words)
-        looks.note_act(named, case.applicant, number)
+        access_log.note_act(named, case.applicant, number)
 
 
 def revoke_result_for_official(
@@ -85,7 +85,7 @@ def revoke_result_for_official(
 ) -> None:
     """Revoke a result. After an approval this needs `confirmed_by`, a second official."""
     named = in_name_of(tx, official)
-    if once.is_repeated(tx, idempotency_key, "revoke", number, reason, note, official, confirmed_by):
+    if idempotency.is_repeated(tx, idempotency_key, "revoke", number, reason, note, official, confirmed_by):
         return
     acting = _confirmed(tx, named, confirmed_by)
     try:
@@ -94,7 +94,7 @@ def revoke_result_for_official(
         raise _naming_second(refusal) from refusal
     if acting.asked_by is not None:
         _note_request(acting, number, REVOKE, str(reason), str(note), case.department, case.region)
-    looks.note_act(named, case.applicant, number)
+    access_log.note_act(named, case.applicant, number)
 
 
 def hand_in_for_official(
@@ -109,10 +109,10 @@ def hand_in_for_official(
     number = attachment_access.require(tx, attachment_id, for_update=True).number or ""
     # officers may have taken the case back while the file was on its way. From now on they wait for this transaction
     case = require_case(store.lock_case(tx.session, number), number)
-    people.require_visible(named.actor, case)
+    roles.require_visible(named.actor, case)
     file = attachments.save_part(tx, attachment_id, 0, part, length, is_last=True, outcome=outcome)
     attachment_store.save_official(tx.session, attachment_id, named.actor.subject)
-    looks.note_act(named, case.applicant, number, access.DOCUMENT)
+    access_log.note_act(named, case.applicant, number, access.DOCUMENT)
     return file
 
 
@@ -122,7 +122,7 @@ def _confirmed(tx: Transaction, named: Transaction, confirmed_by: object) -> Tra
     if confirmed_by is None:
         return named
     second = in_name_of(tx, confirmed_by, SECOND)
-    if people.post_of(second.actor.subject) == people.post_of(named.actor.subject):
+    if roles.post_of(second.actor.subject) == roles.post_of(named.actor.subject):
         raise InvalidInput([Fault(pointer=f"{SECOND}/id", rule="secondOfficial", value=True)])
     return replace(second, asked_by=named.actor.subject)
 

@@ -9,16 +9,16 @@ from services.cases import store as case_store
 from services.cases.attachments.domain import printed_in
 from services.cases.catalogue.model import ServiceItem
 from services.cases.documents import outstanding
+from services.cases.duplicate_claims.queries import find_repeated
 from services.cases.overview import store
 from services.cases.overview.queries import begun, limits_of, whose_of
 from services.cases.overview.store import Row
 from services.cases.progress import store as progress
-from services.cases.repeats.queries import find_repeated
 from services.cases.transaction import Transaction
 from services.cases.views import due_view, promise_view
-from services.cases.work import allowing, people, states
-from services.cases.work.case import Case
-from services.cases.work.requests import requests_in
+from services.cases.workflow import permissions, roles, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import requests_in
 
 ACCEPT: Final = "accept"
 TAKE: Final = "take"
@@ -52,7 +52,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
 
     Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
     """
-    clerk = people.clerk_at(tx.actor)
+    clerk = roles.clerk_at(tx.actor)
     found = store.read_by_state(tx.session, whose_of(tx.actor), limits_of(tx, MOST_UNDER_WAY), tx.catalogue.named_by, 0)
     named = {row["number"]: row["named"] for part in ("ready", "awaited", "under_way") for row in found[part]}
     here = tx.acting_as(clerk)
@@ -117,7 +117,7 @@ def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]
 
 
 def _may(tx: Transaction, case: Case, item: ServiceItem, action: str) -> bool:
-    return allowing.is_allowed(tx.actor, case, action, item.procedure.at(case.department), ())
+    return permissions.is_allowed(tx.actor, case, action, item.procedure.at(case.department), ())
 
 
 def _entry(

@@ -7,7 +7,7 @@ from typing import Any
 from contracts.errors import NotPermitted
 from services.cases.overview import store
 from services.cases.transaction import Transaction
-from services.cases.work import people
+from services.cases.workflow import roles
 
 
 def set_offer(tx: Transaction, item: str, is_wanted: bool) -> None:
@@ -29,6 +29,6 @@ def list_declined_offers(tx: Transaction) -> list[dict[str, Any]]:
 def _themselves(tx: Transaction) -> str:
     """Return the person's account. Raise `NotPermitted` for anybody who acts for them."""
     actor = tx.actor
-    if not actor.subject or people.is_program(actor) or actor.act is not None or actor.mandate is not None:
+    if not actor.subject or roles.is_program(actor) or actor.act is not None or actor.mandate is not None:
         raise NotPermitted("set_offer")
     return actor.subject

@@ -20,8 +20,8 @@ from services.cases.progress import store as progress
 from services.cases.progress.views import missing_names
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, promise_view, time_view
-from services.cases.work import people, states
-from services.cases.work.renewal import MOST_RENEWAL_DAYS, renewal_time
+from services.cases.workflow import roles, states
+from services.cases.workflow.renewal import MOST_RENEWAL_DAYS, renewal_time
 
 MOST_WAITING: Final = 50
 """The limit for each kind of thing that waits for the person."""
@@ -91,7 +91,7 @@ def limits_of(tx: Transaction, under_way: int) -> Limits:
 
 def whose_of(actor: Actor) -> Whose:
     """Return whose cases the actor sees. Staff see only their own here. Raise `NotPermitted` for programs."""
-    if not actor.subject or people.is_program(actor):
+    if not actor.subject or roles.is_program(actor):
         raise NotPermitted("get_overview")
     mandate = actor.mandate
     return Whose(actor.subject, mandate.item, mandate.case) if mandate else Whose(actor.subject)

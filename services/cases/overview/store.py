@@ -14,11 +14,11 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from services.cases.beneficiary_name import named
 from services.cases.drafts.store import FILED_AS
-from services.cases.named import named
 from services.cases.overview.domain import Taken
-from services.cases.work.case import Case
-from services.cases.work.states import AWAITING, AWAITS_APPLICANT, ENDED, OPEN
+from services.cases.workflow.case import Case
+from services.cases.workflow.states import AWAITING, AWAITS_APPLICANT, ENDED, OPEN
 
 Row = Mapping[str, Any]
 

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.handling.outdating import last_readable
+from services.cases.casework.version_conflicts import last_readable
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
-from services.cases.work import people
+from services.cases.workflow import roles
 
 
 def hide_ratings(tx: Transaction, case: dict[str, Any]) -> dict[str, Any]:
     """Return the view of a case for the actor. For a partner, `sequence` and `updated_at` leave out entries about
     ratings: one more entry after the closing would be a rating, and several would be a bad one."""
-    if not people.is_partner(tx.actor) or case["sequence"] == 1:
+    if not roles.is_partner(tx.actor) or case["sequence"] == 1:
         return case
     last = last_readable(tx, case["number"])
     if last.sequence == case["sequence"]:

@@ -6,13 +6,13 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from services.cases.catalogue.facts import MARK
+from services.cases.catalogue.applicant_facts import MARK
+from services.cases.catalogue.chinese_scripts import to_simplified
+from services.cases.catalogue.joint_parts import asked_of
 from services.cases.catalogue.model import ServiceItem
-from services.cases.catalogue.parts import asked_of
-from services.cases.catalogue.script import to_simplified
 from services.cases.joint_parts import store as joint_store
 from services.cases.prefilling import store
-from services.cases.prefilling.differing import find_differing
+from services.cases.prefilling.account_mismatches import find_differing
 from services.cases.transaction import Transaction
 
 

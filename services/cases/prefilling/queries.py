@@ -7,16 +7,16 @@ from typing import Any, Final
 
 from contracts import access
 from contracts.actors import OWN_CLIENTS
-from services.cases import looks
+from services.cases import access_log
 from services.cases.case_number import filing_day
-from services.cases.catalogue import facts
-from services.cases.catalogue.facts import Known
+from services.cases.catalogue import applicant_facts
+from services.cases.catalogue.applicant_facts import Known
 from services.cases.catalogue.model import ServiceItem
 from services.cases.prefilling import store
-from services.cases.prefilling.filling import Answers, fill
+from services.cases.prefilling.form_fill import Answers, fill
 from services.cases.results import store as results
 from services.cases.transaction import Transaction
-from services.cases.work import people
+from services.cases.workflow import roles
 
 MOST_CERTIFICATES: Final = 20
 MOST_CASES: Final = 10
@@ -49,15 +49,15 @@ def known_answers(
     fields are filled in even if the form will only show them after other answers. Raise `NotPermitted` for programs,
     and for an agent whose mandate does not cover the item.
     """
-    applicant = people.applicant_of(tx.actor)
-    people.require_mandate_for(tx.actor, item)
+    applicant = roles.applicant_of(tx.actor)
+    roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
-    own = list(facts.of_account(account or {}))
-    stated = [each for each in _stated(tx, applicant.subject) if facts.is_about(each, own)]
-    allowed = None if tx.actor.client in OWN_CLIENTS else facts.FOR_EVERY_CLIENT
+    own = list(applicant_facts.of_account(account or {}))
+    stated = [each for each in _stated(tx, applicant.subject) if applicant_facts.is_about(each, own)]
+    allowed = None if tx.actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
     found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
     if found:
-        looks.note_own(tx, applicant.subject, access.PROFILE)
+        access_log.note_own(tx, applicant.subject, access.PROFILE)
     return found
 
 
@@ -66,10 +66,10 @@ def _stated(tx: Transaction, applicant: str) -> Iterator[Known]:
     day = filing_day(tx.now)
     for result, content in results.list_good(tx.session, tx.seals.results, applicant, day, MOST_CERTIFICATES):
         if _may_see(tx, result.item):
-            yield _of(tx, facts.CERTIFICATE, result, content.fields)
+            yield _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
     for case in store.list_answered(tx.session, applicant, MOST_CASES):
         if _may_see(tx, case.item):
-            yield _of(tx, facts.CASE, case, case.form)
+            yield _of(tx, applicant_facts.CASE, case, case.form)
 
 
 def _may_see(tx: Transaction, item: str) -> bool:
@@ -78,7 +78,7 @@ def _may_see(tx: Transaction, item: str) -> bool:
 
 def _of(tx: Transaction, source: str, filed: Any, answers: Mapping[str, Any]) -> Known:
     item = tx.item(filed.item, filed.item_version)
-    return facts.of_answers(source, _with_marks(item, tx), answers)
+    return applicant_facts.of_answers(source, _with_marks(item, tx), answers)
 
 
 def _with_marks(item: ServiceItem, tx: Transaction) -> Mapping[str, Any]:
@@ -87,5 +87,5 @@ def _with_marks(item: ServiceItem, tx: Transaction) -> Mapping[str, Any]:
     Old versions of an item have no marks. Today's version has the same fields, so its marks are used for them.
     """
     form: Mapping[str, Any] = item.description["form"]
-    is_marked = any(facts.MARK in field for field in form["properties"].values())
+    is_marked = any(applicant_facts.MARK in field for field in form["properties"].values())
     return form if is_marked or item.code not in tx.catalogue else tx.catalogue.get(item.code).description["form"]

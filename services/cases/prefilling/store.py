@@ -10,7 +10,7 @@ from sqlalchemy import Row, select
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.store import cases
-from services.cases.work.states import WITHDRAWN
+from services.cases.workflow.states import WITHDRAWN
 
 # saves the names of fields, never their values; for a part of a joint case, `number` is the number of the joint case
 _SAVE = Prepared(

@@ -9,7 +9,7 @@ from services.cases.progress import store
 from services.cases.progress.codes import ProgressKeys
 from services.cases.progress.queries import is_applicants
 from services.cases.transaction import Transaction
-from services.cases.work import people
+from services.cases.workflow import roles
 
 
 def renew_code(tx: Transaction, keys: ProgressKeys, number: str) -> str:
@@ -34,6 +34,6 @@ def _require_applicant(tx: Transaction, number: str, action: str) -> None:
     case = case_store.lock_case(tx.session, number) if is_case_number(number) else None
     if case is None:
         raise NotFound("case", number)
-    people.require_visible(tx.actor, case)
+    roles.require_visible(tx.actor, case)
     if not is_applicants(tx.actor, case.applicant):
         raise NotPermitted(action)

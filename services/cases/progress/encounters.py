@@ -11,15 +11,15 @@ from typing import Any
 from contracts import access
 from contracts.encounters import is_encounter
 from contracts.errors import NotFound, ServiceError
-from services.cases import looks, store
+from services.cases import access_log, store
 from services.cases.case_number import is_case_number
 from services.cases.progress.codes import ProgressKeys
 from services.cases.progress.queries import find
 from services.cases.progress.views import encounters_view
 from services.cases.transaction import Transaction
-from services.cases.work import people
-from services.cases.work.case import Case
-from services.cases.work.requests import undone_in
+from services.cases.workflow import roles
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import undone_in
 
 
 def get_encounters(tx: Transaction, number: str) -> dict[str, Any]:
@@ -28,8 +28,8 @@ def get_encounters(tx: Transaction, number: str) -> dict[str, Any]:
     case = store.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:
         raise NotFound("case", number)
-    people.require_visible(tx.actor, case)
-    looks.note(tx, case, access.HISTORY, None)
+    roles.require_visible(tx.actor, case)
+    access_log.note(tx, case, access.HISTORY, None)
     return _encounters(tx, case, is_by_code=False)
 
 

@@ -9,18 +9,18 @@ from chassis.db import rate_limits
 from contracts import typed
 from contracts.actors import OWN_CLIENTS, Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
-from services.cases import addresses
+from services.cases import contact_details
 from services.cases import store as case_store
+from services.cases.beneficiary_name import list_parts_of_names
 from services.cases.case_number import is_case_number
-from services.cases.named import list_parts_of_names
 from services.cases.progress import store
 from services.cases.progress.codes import PROGRESS_ADDRESS, Access, Opened, ProgressKeys
 from services.cases.progress.views import lateness_view, progress_view, standing_view
 from services.cases.transaction import Transaction
 from services.cases.views import promise_view, time_view
-from services.cases.work.case import Case
-from services.cases.work.clock import OVERDUE, answer_day
-from services.cases.work.states import CLOSED, SUSPENDED
+from services.cases.workflow.case import Case
+from services.cases.workflow.deadlines import OVERDUE, answer_day
+from services.cases.workflow.states import CLOSED, SUSPENDED
 
 _LONGEST: Final = 40
 
@@ -98,7 +98,7 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     # an applicant's lists have the whole name; who reads an email or a letter over their shoulder learns a part of it
     named = list_parts_of_names(tx, cases)
     helpers = store.list_helpers(tx.session, [case.number for case in cases])
-    own = addresses.load(tx, cases)
+    own = contact_details.load(tx, cases)
     return {
         case.number: standing_view(
             case,

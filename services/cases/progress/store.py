@@ -26,11 +26,11 @@ from sqlalchemy.dialects.postgresql import insert
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.attachments.store import is_unsent
-from services.cases.handling.staff_names import TOLD_APART
+from services.cases.casework.staff_names import TOLD_APART
 from services.cases.progress.codes import Access
 from services.cases.store import case_history, cases, metadata
-from services.cases.work.case import Case
-from services.cases.work.requests import REQUESTS
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import REQUESTS
 
 progress_access = Table(
     "progress_access",

@@ -14,9 +14,9 @@ from contracts.correction_reasons import with_reason
 from contracts.encounters import tells_opinion
 from services.cases.catalogue.model import ServiceItem
 from services.cases.views import time_view
-from services.cases.work.case import Case
-from services.cases.work.requests import REQUESTS
-from services.cases.work.states import AWAITING, ENDED
+from services.cases.workflow.case import Case
+from services.cases.workflow.correction_requests import REQUESTS
+from services.cases.workflow.states import AWAITING, ENDED
 
 MOST_ENTRIES: Final = 100
 _OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated"))

@@ -11,7 +11,7 @@ from services.cases.references import store
 from services.cases.references.domain import require_reference
 from services.cases.references.store import Reference
 from services.cases.transaction import Transaction
-from services.cases.work import people
+from services.cases.workflow import roles
 
 
 def add_reference(tx: Transaction, number: str, reference: object) -> dict[str, Any]:
@@ -24,7 +24,7 @@ def add_reference(tx: Transaction, number: str, reference: object) -> dict[str, 
     case = cases.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:
         raise NotFound("case", str(number)[:64])
-    people.require_visible(tx.actor, case)
+    roles.require_visible(tx.actor, case)
     if not tx.actor.is_case_system:
         raise NotPermitted("add_reference")
     department = str(tx.actor.department)

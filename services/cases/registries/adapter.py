@@ -23,7 +23,7 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities_for
 from chassis.net.proxy_transport import AsyncProxied
-from services.cases import forms
+from services.cases import validation
 from services.cases.catalogue.evidence_kinds import Kind
 
 CONNECT_SECONDS: Final = 3.0
@@ -210,7 +210,7 @@ def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) ->
     if isinstance(fields, dict):
         # registers often pad text with spaces to the width of a column
         fields = {name: " ".join(each.split()) if isinstance(each, str) else each for name, each in fields.items()}
-        fields = forms.as_meant(fields, kind.fields_validator)
+        fields = validation.as_meant(fields, kind.fields_validator)
     # the schema's message is left out, because it repeats the value
     if not kind.fields_validator.is_valid(fields):
         raise NoAnswer("breaks-its-schema")

@@ -16,7 +16,7 @@ from chassis.webhooks.retry_policy import Result as Attempted
 from services.cases.catalogue.evidence_kinds import Kind, holders_in
 from services.cases.registries import metrics
 from services.cases.registries.adapter import Answer, NoAnswer, Question, Result
-from services.cases.sources import agreeing, store
+from services.cases.sources import agreement_commands, store
 from services.cases.sources.agreements import Allowed
 from services.cases.sources.commands import WITHDRAWN
 from services.cases.sources.domain import Asked
@@ -118,7 +118,7 @@ def _put_off(session: Session, asked: Asked, now: datetime, at_least: float) -> 
 def _allowed(session: Session, asked: Asked, now: datetime) -> Allowed | None:
     if asked.registry.is_department:
         return Allowed()
-    return agreeing.allowed_for(session, asked.registry.owner, asked.kind, asked.item, now)
+    return agreement_commands.allowed_for(session, asked.registry.owner, asked.kind, asked.item, now)
 
 
 def _save_breakers(session: Session, attempts: Sequence[Attempt], now: datetime) -> None:

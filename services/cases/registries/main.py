@@ -12,14 +12,14 @@ from chassis.db.pg_listener import Listener
 from chassis.observability import dependency_health, logs
 from chassis.util import clock
 from contracts.actors import SYSTEM
-from services.cases.catalogue import kinds
+from services.cases.catalogue import registry_kinds
+from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.evidence_kinds import Kind, all_kinds
-from services.cases.catalogue.live import LiveCatalogue
+from services.cases.encryption import seals_of
 from services.cases.registries.adapter import Answer
-from services.cases.registries.asking import RegistryAsker
-from services.cases.registries.delivering import deliver
+from services.cases.registries.answer_delivery import deliver
 from services.cases.registries.settings import RegistrySettings
-from services.cases.seals import seals_of
+from services.cases.registries.worker import RegistryAsker
 from services.cases.sources.domain import Asked
 from services.cases.transaction import Transaction
 
@@ -39,7 +39,7 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
         if paper not in all_kinds():
             # it is the result of an item, which may have been published or changed since this process has started
             catalogue.refresh(database)
-        return kinds.kind_of(catalogue.current(database), paper)
+        return registry_kinds.kind_of(catalogue.current(database), paper)
 
     dependency_health.expect(*map(dependency_health.register, configuration.secret_of))
     asker = RegistryAsker(database, seals.questions, configuration.secret_of, hand_on, kind_of)

@@ -14,19 +14,19 @@ from chassis.messaging import outbox
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from contracts.events import AnswerDue, ApplyNow, AppointmentNear, CertificateEnding, ReminderEvent, ResultWaiting
-from services.cases import forms
 from services.cases import store as cases
+from services.cases import validation
 from services.cases.attachments import store as attachments
 from services.cases.catalogue.model import ServiceItem
 from services.cases.documents import outstanding
 from services.cases.reminders import store
 from services.cases.results import store as results
 from services.cases.results.domain import VALID, renewable_from
-from services.cases.results.issuing import IN_THE_MORNING, RENEWAL
+from services.cases.results.issuance import IN_THE_MORNING, RENEWAL
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
-from services.cases.work.case import Case
-from services.cases.work.states import AWAITING
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.states import AWAITING
 
 ANSWER: Final = "remind-answer"
 APPOINTMENT: Final = "remind-appointment"
@@ -66,14 +66,14 @@ def plan_applying(tx: Transaction, item: str, day: object) -> None:
     There is one message for each day, because people also apply for others: a father may reach the age later than a
     mother. Raise `InvalidInput` if `day` is not a date in the future, or if too many messages are waiting.
     """
-    applicant = people.applicant_of(tx.actor)
-    people.require_mandate_for(tx.actor, item)
+    applicant = roles.applicant_of(tx.actor)
+    roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
     today = day_of(tx.now)
-    if not forms.is_day(day) or not today < date.fromisoformat(str(day)) <= today + FURTHEST:
-        raise InvalidInput([forms.fault("/day", "format", "date")])
+    if not validation.is_day(day) or not today < date.fromisoformat(str(day)) <= today + FURTHEST:
+        raise InvalidInput([validation.fault("/day", "format", "date")])
     if store.count_waiting(tx.session, applicant.subject, offered.code) >= MOST_WAITING:
-        raise InvalidInput([forms.fault("/day", "maxItems", MOST_WAITING)])
+        raise InvalidInput([validation.fault("/day", "maxItems", MOST_WAITING)])
     # replicas of the former release read `since`
     wanted = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
     key = f"{applicant.subject} {offered.code} {day}"

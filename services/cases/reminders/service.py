@@ -7,9 +7,9 @@ from chassis.db.scheduled_events import Due
 from chassis.runtime.timer import on_due
 from services.cases.attachments import domain as attachments
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.handling import awaited_steps
+from services.cases.casework import awaited_steps
 from services.cases.reminders import commands
-from services.cases.results.issuing import RENEWAL
+from services.cases.results.issuance import RENEWAL
 
 
 class ReminderEntrypoints(CasesBase):

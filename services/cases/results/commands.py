@@ -11,26 +11,26 @@ from chassis.db import rate_limits
 from contracts import access
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from contracts.events import CaseDelivered, CaseResultRevoked
-from services.cases import forms, looks
+from services.cases import access_log, validation
 from services.cases import store as cases
 from services.cases.attachments.views import to_check_view
+from services.cases.case_changes import enter
 from services.cases.case_number import filing_day
+from services.cases.casework import idempotency, version_conflicts
+from services.cases.casework.staff_notifications import tell_of_lost_basis
 from services.cases.catalogue.model import LANGUAGES, ServiceItem
-from services.cases.changing import enter
-from services.cases.handling import once, outdating
-from services.cases.handling.work_notices import tell_of_lost_basis
-from services.cases.results import domain, issuing, sealing, store
+from services.cases.results import domain, issuance, official_seals, store
+from services.cases.results.access import issuer_in, require_result
 from services.cases.results.domain import Result
-from services.cases.results.limits import ResultKeys, too_many
 from services.cases.results.photos import photo_of
-from services.cases.results.reading import issuer_in, require_result
+from services.cases.results.rate_limits import ResultKeys, too_many
 from services.cases.results.views import printed_view
 from services.cases.second_officer.domain import REOPEN, REVOKE
-from services.cases.second_officer.needing import end_request, require_second_officer
+from services.cases.second_officer.requirement import end_request, require_second_officer
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
-from services.cases.work.allowing import Versions, require_version
-from services.cases.work.case import Case, Change
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case, Change
+from services.cases.workflow.permissions import Versions, require_version
 
 
 def download_result(
@@ -51,14 +51,14 @@ def download_result(
     refused = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
     if refused:
         raise too_many(refused)
-    looks.note(tx, case, access.RESULT, purpose)
+    access_log.note(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     photo = photo_of(tx, result, item)
-    sealed = sealing.sealed_of(tx, result) if tx.has_seals else None
+    sealed = official_seals.sealed_of(tx, result) if tx.has_seals else None
     return printed_view(result, content, item, issuer_in(tx, result, item)) | {
         "photo": to_check_view(photo, None) if photo else None,
         "has_seal": tx.has_seals,
-        "sealed": sealed if language == sealing.LANGUAGE else None,
+        "sealed": sealed if language == official_seals.LANGUAGE else None,
     }
 
 
@@ -77,7 +77,7 @@ def note_download(tx: Transaction, number: str, language: str, sha256: str, made
     if result.id != made_of:
         raise ActionNotAllowed("download_result", domain.SUPERSEDED)
     _require_good(result, tx.now)
-    part = people.role_in(tx.actor, case)
+    part = roles.role_in(tx.actor, case)
     is_staffs = tx.actor.act is None and part in states.STAFF
     by = tx.actor.as_staff(part) if is_staffs else tx.actor
     store.keep_document(tx.session, result.id, language, sha256, tx.now)
@@ -94,7 +94,7 @@ def note_download(tx: Transaction, number: str, language: str, sha256: str, made
         },
     )
     # whoever has left a kiosk with a copy without the seal still waits for the result
-    is_copy = by.channel == "kiosk" and sealing.lacks_seal(tx, result, sha256)
+    is_copy = by.channel == "kiosk" and official_seals.lacks_seal(tx, result, sha256)
     if tx.actor.subject == case.applicant and not is_copy:
         item = tx.item(case.item, case.item_version)
         _deliver_by_download(tx, case, item, result)
@@ -130,7 +130,7 @@ def revoke_result(
     idempotency_key: str | None = None,
 ) -> None:
     """Revoke a result, as `revoke` does, unless this was sent again with the same key."""
-    if not once.is_repeated(tx, idempotency_key, "revoke", number, reason, note):
+    if not idempotency.is_repeated(tx, idempotency_key, "revoke", number, reason, note):
         revoke(tx, number, reason, note, versions)
 
 
@@ -141,11 +141,11 @@ def revoke(tx: Transaction, number: str, reason: object, note: object, versions:
     is taken back by two officers (`second_officer`). `versions` are those of the case that the officer has read. Raise
     `NotFound`, `NotPermitted`, `CaseChanged`, `ActionNotAllowed` if the result has ended for good, or `InvalidInput`.
     """
-    with outdating.telling_changes(tx, versions):
+    with version_conflicts.telling_changes(tx, versions):
         case, result, said = require_revocable(tx, number, reason, note, versions)
     require_second_officer(tx, case, REVOKE, is_mistake=reason == domain.ERROR)
     end_request(tx, case, (REVOKE,))
-    revocation = issuing.revoke(tx, case, tx.item(case.item, case.item_version), str(reason))
+    revocation = issuance.revoke(tx, case, tx.item(case.item, case.item_version), str(reason))
     revoked = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
     event = case.event(CaseResultRevoked, paper=result.paper, reason=reason, restored=revocation.restored)
     role = replace(tx.actor, roles=(states.OFFICER,))
@@ -160,11 +160,11 @@ def require_revocable(
     """Lock the case, and check everything that a revocation needs besides a second officer. Return the case, its result
     and the explanation."""
     case, result, _ = require_result(tx, number, for_update=True)
-    if not people.is_competent(tx.actor, case):
+    if not roles.is_competent(tx.actor, case):
         raise NotPermitted("revoke_result")
     if versions is not None:
-        require_version(case, REOPEN, outdating.versions_read(tx, case, versions))
-    said = forms.require_text(note, "/note", forms.MAX_NOTE)
+        require_version(case, REOPEN, version_conflicts.versions_read(tx, case, versions))
+    said = validation.require_text(note, "/note", validation.MAX_NOTE)
     faults = [] if said else [Fault(pointer="/note", rule="required", value=True)]
     if reason not in domain.REVOCATION_REASONS:
         faults.append(Fault(pointer="/reason", rule="enum", value=list(domain.REVOCATION_REASONS)))

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from chassis.domain.working_days import add_months
 from services.cases.catalogue.result_fields import VALID_UNTIL
-from services.cases.work.renewal import renewal_time
+from services.cases.workflow.renewal import renewal_time
 
 VALID: Final = "valid"
 SUPERSEDED: Final = "superseded"

@@ -9,7 +9,7 @@ from prometheus_client import Gauge
 
 from chassis.db.database import Session
 from chassis.observability import statusz
-from services.cases.results import seal_store
+from services.cases.results import official_seal_store
 
 REFUSED = "refused_seals"
 """The entry at `/statusz` that says how many results the seal service refuses, since when, and why the first one."""
@@ -21,7 +21,7 @@ seal_oldest_seconds = Gauge(
 
 
 def measure(session: Session, now: datetime) -> None:
-    oldest, refused, reason = seal_store.measure(session, now)
+    oldest, refused, reason = official_seal_store.measure(session, now)
     seal_oldest_seconds.set((now - oldest).total_seconds() if oldest else 0)
     told: dict[str, Any] | None = None
     if refused and oldest:

@@ -21,7 +21,7 @@ from services.cases.references import store as references
 from services.cases.references.store import Reference
 from services.cases.results import domain, printed_numbers, store, uniqueness
 from services.cases.results.domain import Result
-from services.cases.results.granting import POINTER
+from services.cases.results.granted_fields import POINTER
 from services.cases.transaction import Transaction
 
 _COUNT: Final = re.compile(r"\{count(?::([1-9]))?\}")

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from contracts.errors import ActionNotAllowed, Fault, NotPermitted
 from contracts.events import CasePhotoRequested
 from contracts.files import MEDIA_TYPES, PICTURES
-from services.cases import changing
+from services.cases import case_changes
 from services.cases import store as cases
 from services.cases.attachments import domain as files
 from services.cases.attachments import store
@@ -20,8 +20,8 @@ from services.cases.attachments.domain import Attachment, printed_in
 from services.cases.catalogue.model import ServiceItem
 from services.cases.results.domain import CERTIFICATE, Result
 from services.cases.transaction import Transaction
-from services.cases.work import people, states
-from services.cases.work.case import Case
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
 
 ASK: Final = "ask_for_photo"
 ASKED_AGAIN: Final = timedelta(days=1)
@@ -73,9 +73,9 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
     cannot lapse over it. A second press on the same day changes nothing. Raise `NotFound`, `NotPermitted`, or
     `ActionNotAllowed` if the photo is there or not needed.
     """
-    case = changing.require_case(changing.lock(tx.session, number), str(number)[:64])
-    people.require_visible(tx.actor, case)
-    if not people.may_work_on(tx.actor, case):
+    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(ASK)
     document = printed_in(tx.item(case.item, case.item_version).description)
     is_there = document in store.list_checked(tx.session, case.number)
@@ -83,8 +83,8 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
         raise ActionNotAllowed(ASK, case.status)
     history = cases.load_history(tx.session, case.number)
     if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - ASKED_AGAIN for entry in history):
-        role = next(part for part in people.parts_of(tx.actor, case) if part in states.STAFF)
-        changing.enter(tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document)
+        role = next(part for part in roles.parts_of(tx.actor, case) if part in states.STAFF)
+        case_changes.enter(tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document)
 
 
 def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment | None:

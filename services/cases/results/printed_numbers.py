@@ -14,11 +14,11 @@ from contracts import typed, typed_forms
 from contracts.id_numbers import id_number
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry, known_in
+from services.cases.encryption import AnswerHashes
 from services.cases.references.domain import found_by
 from services.cases.references.store import CERTIFICATE
 from services.cases.results import amounts, store
 from services.cases.results.domain import Content, Result
-from services.cases.seals import AnswerHashes
 from services.cases.transaction import Transaction
 
 MAX_FOUND: Final = 200

@@ -11,28 +11,29 @@ from chassis.db.database import Session
 from chassis.util.pagination import decode, page, require_limit
 from contracts import access
 from contracts.errors import NotFound, ServiceError
-from services.cases import looks
+from services.cases import access_log
 from services.cases import store as cases
+from services.cases.beneficiary_name import list_named
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.draft_access import id_in
 from services.cases.joint_parts.domain import lost_basis
 from services.cases.joint_parts.store import load_parts
-from services.cases.named import list_named
-from services.cases.results import domain, sealing, store
+from services.cases.results import domain, official_seals, store
+from services.cases.results.access import issuer_in, require_holder, require_own, require_result
 from services.cases.results.domain import Content, Result
-from services.cases.results.limits import ResultKeys, too_many
 from services.cases.results.photos import shown_photo
-from services.cases.results.reading import issuer_in, require_holder, require_own, require_result
+from services.cases.results.rate_limits import ResultKeys, too_many
 from services.cases.results.views import download_view, granted_fields, result_view, to_fetch_view, verified_view
 from services.cases.second_officer.domain import REOPEN, REVOKE
-from services.cases.second_officer.needing import needs_second_officer
+from services.cases.second_officer.requirement import needs_second_officer
 from services.cases.transaction import Transaction
-from services.cases.work import acting, people
-from services.cases.work.case import Case
-from services.cases.work.procedure import Procedure
-from services.cases.work.situation import Missing
+from services.cases.workflow import actions as acting
+from services.cases.workflow import roles
+from services.cases.workflow.action_context import Missing
+from services.cases.workflow.case import Case
+from services.cases.workflow.procedure import Procedure
 
 MOST_HELD: Final = 20
 MOST_SHOWN: Final = 50
@@ -42,7 +43,7 @@ def certificates_of(tx: Transaction, holder: str, paper: str, at: datetime) -> l
     """Return the certificates of one kind that a person holds and that are valid at that time, the newest first.
 
     `paper` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller that shows
-    the content to anybody but the holder has to do that (`services.cases.looks`).
+    the content to anybody but the holder has to do that (`services.cases.access_log`).
     """
     return store.list_held(tx.session, tx.seals.results, holder, paper, at, filing_day(at), MOST_HELD)
 
@@ -95,13 +96,13 @@ def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str,
 def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
     """Return the result of a case that the reader may see, with its content and its downloads. The access is logged."""
     case, result, content = require_result(tx, number)
-    looks.note(tx, case, access.RESULT, purpose)
+    access_log.note(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     return result_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item)) | {
         "rare_characters": content.rare_characters,
         "photo": shown_photo(tx, result, item),
         "delivered_by": case.delivered_by,
-        "seal": sealing.seal_view(tx, result, for_staff=people.is_competent(tx.actor, case)),
+        "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
         "downloads": [download_view(row) for row in store.list_downloads(tx.session, result.id, MOST_SHOWN)],
         **_revoking(tx, case, result),
         "reasons": list(domain.REVOCATION_REASONS),
@@ -110,7 +111,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
 
 def _revoking(tx: Transaction, case: Case, result: Result) -> dict[str, bool]:
     """Return whether the reader may revoke the result alone, or else by asking a colleague to confirm it."""
-    is_possible = result.is_revocable and people.is_competent(tx.actor, case)
+    is_possible = result.is_revocable and roles.is_competent(tx.actor, case)
     is_shared = is_possible and needs_second_officer(tx, case, REVOKE, is_mistake=True)
     return {"may_revoke": is_possible and not is_shared, "may_ask_to_revoke": is_shared}
 
@@ -123,7 +124,7 @@ def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) ->
     """
     require_holder(tx.actor)
     size, before = require_limit(limit), decode(cursor, lambda key: id_in(key) is not None)
-    looks.note_own(tx, tx.actor.subject, access.RESULT)
+    access_log.note_own(tx, tx.actor.subject, access.RESULT)
     rows = store.list_certificates(tx.session, tx.seals.results, tx.actor.subject, before, size + 1)
     day = filing_day(tx.now)
     shown = page(
@@ -152,7 +153,7 @@ def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
 def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
     """Return one certificate of the reader, by its own number. Raise `NotFound`."""
     result, content = require_own(tx, number)
-    looks.note_own(tx, result.holder, access.RESULT)
+    access_log.note_own(tx, result.holder, access.RESULT)
     item = tx.item(result.item, result.item_version)
     return _view(tx, result, content, filing_day(tx.now)) | {"photo": shown_photo(tx, result, item)}
 

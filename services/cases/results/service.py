@@ -8,16 +8,16 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from contracts.errors import UNSEALED, ActionNotAllowed, ServiceError
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.catalogue import live
-from services.cases.results import commands, newer, photos, queries, review, sealing
-from services.cases.results.limits import ResultKeys
+from services.cases.catalogue import cache
+from services.cases.results import backfill, commands, newer_certificate, official_seals, photos, queries
+from services.cases.results.rate_limits import ResultKeys
 
 
 class ResultEntrypoints(CasesBase):
     get_result = rpc_in_transaction(queries.get_result)
     list_certificates = rpc_in_transaction(queries.list_certificates)
     get_certificate = rpc_in_transaction(queries.get_certificate)
-    get_newer_certificate = rpc_in_transaction(newer.get_newer)
+    get_newer_certificate = rpc_in_transaction(newer_certificate.get_newer)
 
     @rpc
     def download_result(self, number: str, language: str, purpose: str | None = None) -> dict[str, Any]:
@@ -31,17 +31,17 @@ class ResultEntrypoints(CasesBase):
     @rpc
     def download_sealed_result(self, number: str, purpose: str | None = None) -> dict[str, Any]:
         with self.transaction() as tx:
-            found = sealing.download_sealed(tx, self._result_keys(), number, purpose)
+            found = official_seals.download_sealed(tx, self._result_keys(), number, purpose)
         if found["sealed"] is None:
             # only now, because the request for the seal must be saved
             raise ActionNotAllowed("download_result", UNSEALED)
         return found
 
-    plan_seals = rpc_in_transaction(sealing.plan_seals)
-    take_due_seals = rpc_in_transaction(sealing.take_due_seals)
-    save_sealed = rpc_in_transaction(sealing.save_sealed)
-    put_off_seal = rpc_in_transaction(sealing.put_off_seal)
-    save_withdrawn_seal = rpc_in_transaction(sealing.save_withdrawn_seal)
+    plan_seals = rpc_in_transaction(official_seals.plan_seals)
+    take_due_seals = rpc_in_transaction(official_seals.take_due_seals)
+    save_sealed = rpc_in_transaction(official_seals.save_sealed)
+    put_off_seal = rpc_in_transaction(official_seals.put_off_seal)
+    save_withdrawn_seal = rpc_in_transaction(official_seals.save_withdrawn_seal)
 
     @rpc
     def get_verification(self, code: str) -> dict[str, Any]:
@@ -54,15 +54,15 @@ class ResultEntrypoints(CasesBase):
     @timer(interval=10)
     def read_older_results(self) -> bool:
         """Read the approvals of previous releases, whose replicas also decide cases during an upgrade."""
-        return review.read_older(self.transaction)
+        return backfill.read_older(self.transaction)
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def check_unique_fields(self) -> bool:
         """Find stored results that have the same value in a field that has become unique."""
         with self.transaction() as tx:
             # the catalogue in memory may not have what has just woken this timer
-            catalogue = live.load(tx.session, tx.catalogue)
-        return review.check_unique(self.transaction, catalogue)
+            catalogue = cache.load(tx.session, tx.catalogue)
+        return backfill.check_unique(self.transaction, catalogue)
 
     def _result_keys(self) -> ResultKeys:
         return ResultKeys(self.settings.cases_key.get_secret_value())

@@ -13,10 +13,10 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in
 from services.cases.results import domain, printed_numbers
 from services.cases.results.domain import Content, Result
-from services.cases.results.granting import restrictions
+from services.cases.results.granted_fields import restrictions
 from services.cases.results.printed_numbers import key_of
 from services.cases.transaction import Transaction
-from services.cases.work import renewal
+from services.cases.workflow import renewal
 
 _PLACEHOLDER: Final = re.compile(r"\{[^{}]*\}")
 _DIGITS: Final = re.compile("[0-9]+")

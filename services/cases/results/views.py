@@ -15,7 +15,7 @@ from services.cases.cross_region.places import Places
 from services.cases.results import amounts, domain, identity_cards
 from services.cases.results.domain import Content, Result
 from services.cases.views import time_view
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 _REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
 _GRANT: Final = {"zh-Hans": "准予办理决定书", "zh-Hant": "准予辦理決定書", "en": "Decision: granted"}

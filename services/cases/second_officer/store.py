@@ -13,7 +13,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
 from services.cases.second_officer.domain import ACTS, CONFIRMED, ENDED, Approval, Request
-from services.cases.work.case import Case
+from services.cases.workflow.case import Case
 
 _NAMES: Final = tuple(each.name for each in fields(Request))
 _COLUMNS: Final = ", ".join("CAST(id AS text) AS id" if name == "id" else name for name in _NAMES)

@@ -27,7 +27,7 @@ from contracts.errors import (
 )
 from contracts.filters import MOST_PATTERNS, EventFilter
 from services.cases.catalogue.model import Catalogue
-from services.cases.subscriptions import domain, progress, queries, store, webhooks
+from services.cases.subscriptions import domain, queries, queue_state, store, webhooks
 from services.cases.subscriptions.domain import Agreement, Owner, Request, Subscription
 from services.cases.subscriptions.filters import PartnerOffer, changed, fault, require_filter
 from services.cases.subscriptions.views import agreement_view, replay_view, settling_view
@@ -185,7 +185,7 @@ def replay_subscription(tx: Transaction, name: str, start: str, end: str | None)
     after = _position_before(tx.session, first)
     until = replays.last_position(tx.session) if last is None else _position_before(tx.session, last)
     replay = replays.repeat(tx.session, subscription.queue, after, max(after, until), "asked for")
-    return replay_view(progress.load_replay(tx.session, replay), replays.last_position(tx.session))
+    return replay_view(queue_state.load_replay(tx.session, replay), replays.last_position(tx.session))
 
 
 def _require_room(session: Session, subscription: Subscription, now: datetime) -> None:
@@ -195,14 +195,14 @@ def _require_room(session: Session, subscription: Subscription, now: datetime) -
     one range at a time, with a pause between them, and none if nobody reads its events.
     """
     queue = subscription.queue.name
-    if any(replay.is_repeat for replay in progress.open_replays(session, [queue])):
+    if any(replay.is_repeat for replay in queue_state.open_replays(session, [queue])):
         raise ReplayUnderWay(subscription.name)
-    last = progress.load_last_repeat(session, queue)
+    last = queue_state.load_last_repeat(session, queue)
     if last is not None and last > now - domain.REPLAY_PAUSE:
         # `last` is by the database's clock, which may be a little ahead
         left = min(last + domain.REPLAY_PAUSE - now, domain.REPLAY_PAUSE)
         raise ReplayTooSoon(math.ceil(left.total_seconds()))
-    waiting = progress.count_waiting(session, [queue]).get(queue, 0)
+    waiting = queue_state.count_waiting(session, [queue]).get(queue, 0)
     if waiting + webhooks.count_unsent(session, subscription.id, domain.MOST_WAITING + 1) > domain.MOST_WAITING:
         raise TooManyWaiting(domain.MOST_WAITING)
 
@@ -216,7 +216,7 @@ def settle_dead_letters(tx: Transaction, name: str, action: str, events: Sequenc
     subscription = queries.require_visible(tx, name)
     if not store.keep_standing(tx.session, subscription):
         raise SubscriptionEnded(name)
-    if progress.is_settling(tx.session, subscription.queue.name):
+    if queue_state.is_settling(tx.session, subscription.queue.name):
         raise DeadLettersInHand(name)
     request = queue_requests.settle(tx.session, subscription.queue, action, events)
     return settling_view(queries.require_settling(tx.session, subscription, request))
@@ -259,7 +259,7 @@ def prune_subscriptions(session: Session, now: datetime) -> int:
     Return the number of deleted subscriptions.
     """
     store.delete_former(session, now - timedelta(days=1))
-    progress.delete_finished(session, now - domain.KEPT)
+    queue_state.delete_finished(session, now - domain.KEPT)
     return store.delete_removed(session, now - domain.KEPT)
 
 

@@ -17,8 +17,8 @@ from contracts.encounters import tells_opinion
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.filters import ANY, TYPES, EventFilter
 from services.cases.subscriptions.filters import Offer, fault, require_filter
-from services.cases.work.people import is_program
-from services.cases.work.states import OFFICER
+from services.cases.workflow.roles import is_program
+from services.cases.workflow.states import OFFICER
 
 AMQP: Final = "amqp"
 WEBHOOK: Final = "webhook"

@@ -11,9 +11,9 @@ from chassis.messaging import replays
 from chassis.util.pagination import decode, page, require_limit
 from contracts.errors import NotFound
 from services.cases import draft_access
-from services.cases.subscriptions import domain, progress, store, webhooks
+from services.cases.subscriptions import domain, queue_state, store, webhooks
 from services.cases.subscriptions.domain import Subscription
-from services.cases.subscriptions.progress import Settling
+from services.cases.subscriptions.queue_state import Settling
 from services.cases.subscriptions.views import agreement_view, replay_view, settling_view, subscription_view
 from services.cases.transaction import Transaction
 
@@ -38,7 +38,7 @@ def list_replays(tx: Transaction, name: str, cursor: str | None, limit: int | No
     size = require_limit(limit)
     cut = decode(cursor, _is_time)
     before = None if cut is None else _to_time(cut)
-    rows = progress.list_replays(tx.session, subscription, before, size + 1)
+    rows = queue_state.list_replays(tx.session, subscription, before, size + 1)
     last = replays.last_position(tx.session)
     return page(rows, size, key=lambda row: row.requested_at.isoformat(), view=lambda row: replay_view(row, last))
 
@@ -50,7 +50,7 @@ def get_settling(tx: Transaction, name: str, request: str) -> dict[str, Any]:
 
 def require_settling(session: Session, subscription: Subscription, request: str) -> Settling:
     known = draft_access.id_in(request)
-    found = known and progress.load_settling(session, subscription.queue.name, known)
+    found = known and queue_state.load_settling(session, subscription.queue.name, known)
     if not found:
         raise NotFound("request", request)
     return found
@@ -77,9 +77,11 @@ def require_visible(tx: Transaction, name: str) -> Subscription:
 def views(session: Session, subscriptions: Iterable[Subscription]) -> list[dict[str, Any]]:
     queues = {subscription.id: subscription.queue.name for subscription in subscriptions}
     # if the first delivery and a requested range are both running, show the first delivery
-    open_replays = sorted(progress.open_replays(session, [*queues.values()]), key=lambda replay: not replay.is_repeat)
+    open_replays = sorted(
+        queue_state.open_replays(session, [*queues.values()]), key=lambda replay: not replay.is_repeat
+    )
     under_way = {replay.queue: replay for replay in open_replays}
-    waiting = progress.count_waiting(session, [*queues.values()])
+    waiting = queue_state.count_waiting(session, [*queues.values()])
     urls = webhooks.urls(session, queues)
     last = replays.last_position(session)
     return [

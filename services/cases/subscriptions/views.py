@@ -14,7 +14,7 @@ from services.cases.subscriptions.domain import (
     Subscription,
 )
 from services.cases.subscriptions.filters import filter_to_dict
-from services.cases.subscriptions.progress import Replay, Settling
+from services.cases.subscriptions.queue_state import Replay, Settling
 
 
 def subscription_view(

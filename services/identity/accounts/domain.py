@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from contracts.errors import Fault, InvalidInput
 from services.identity.accounts.roles import staff_faults, usable
-from services.identity.text import UNSTORABLE, is_text
+from services.identity.text_validation import UNSTORABLE, is_text
 
 LOCALES = ("zh-Hans", "zh-Hant", "en")
 MAX_USERNAME = 64

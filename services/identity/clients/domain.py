@@ -13,7 +13,7 @@ from contracts.actors import CHANNELS, FILE_SCOPE, WORK_SCOPE, has_registered_it
 from contracts.errors import Fault, InvalidInput
 from contracts.evidence import ANSWER_SCOPE, may_answer_evidence
 from contracts.filters import is_part
-from services.identity.clients.addresses import is_logout_uri, is_loopback, is_registrable_uri, without_port
+from services.identity.clients.redirect_uris import is_logout_uri, is_loopback, is_registrable_uri, without_port
 
 PROGRAM_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect")
 """Scopes that give access to the data of everybody. Only programs that sign in as themselves can have them, because no

@@ -14,10 +14,10 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from services.identity import tables as identity_tables
+from services.identity.encryption import SealedOtherwise
 from services.identity.identifiers.domain import DOCUMENTS, EMAIL, Particulars
 from services.identity.identifiers.tables import assurance_changes, identifiers
 from services.identity.identifiers.vault import Vault
-from services.identity.sealing import SealedOtherwise
 
 log = logging.getLogger(__name__)
 

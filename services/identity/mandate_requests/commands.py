@@ -10,19 +10,19 @@ from typing import Final
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.security import MANDATE_GIVEN
-from services.identity.access_log.commands import note_act
-from services.identity.access_log.domain import Look
-from services.identity.codes.commands import announce
-from services.identity.factors.ways_in import require_not_refused
+from services.identity.audit_log.commands import note_act
+from services.identity.audit_log.domain import Look
+from services.identity.auth_factors.sign_in_methods import require_not_refused
+from services.identity.counter_presence.domain import CHANNEL, CLERK
 from services.identity.identifiers import domain as identifiers
-from services.identity.limits.domain import MANDATE_REQUEST, REQUESTED_PHONE
-from services.identity.limits.guard import require_tries
-from services.identity.limits.store import take
 from services.identity.mandate_requests import domain, store
 from services.identity.mandate_requests.domain import AGREED, DECLINED, TAKEN_BACK, MandateRequest
 from services.identity.mandates import store as mandates
 from services.identity.mandates.domain import AUTHORISATION, Mandate, require_known_program, require_own
-from services.identity.presence.domain import CHANNEL, CLERK
+from services.identity.otp.commands import announce
+from services.identity.rate_limits.domain import MANDATE_REQUEST, REQUESTED_PHONE
+from services.identity.rate_limits.limiter import require_tries
+from services.identity.rate_limits.store import take
 from services.identity.security_notices.commands import note_change
 from services.identity.transaction import Transaction
 

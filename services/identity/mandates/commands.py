@@ -16,21 +16,21 @@ from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import AccountRegistered
 from contracts.security import MANDATE_GIVEN
 from services.identity import store as identity_store
-from services.identity.access_log.commands import note_act
-from services.identity.access_log.domain import Look
 from services.identity.accounts.domain import Account
 from services.identity.assurance import COUNTER, IN_PERSON
-from services.identity.factors.ways_in import require_not_refused
+from services.identity.audit_log.commands import note_act
+from services.identity.audit_log.domain import Look
+from services.identity.auth_factors.sign_in_methods import require_not_refused
+from services.identity.counter_presence.domain import CLERK, require_clerk
 from services.identity.identifiers import domain as identifiers
-from services.identity.identifiers import names, opened
+from services.identity.identifiers import lookup, unclaimed_accounts
 from services.identity.identifiers import store as persons
 from services.identity.mandates import domain, store
 from services.identity.mandates.domain import Mandate
 from services.identity.mandates.queries import view
 from services.identity.mandates.store import NamedMandate
-from services.identity.presence.domain import CLERK, require_clerk
 from services.identity.security_notices.commands import note_change
-from services.identity.text import is_name, is_text
+from services.identity.text_validation import is_name, is_text
 from services.identity.transaction import Transaction
 
 _A_DAY = timedelta(days=1)
@@ -53,7 +53,7 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
     store.lock_account(session, principal)
     require_not_refused(tx, principal)
     _require_not_too_many(session, principal, now)
-    subject = names.find(session, tx.keys.vault, named)
+    subject = lookup.find(session, tx.keys.vault, named)
     if subject == principal:
         raise InvalidInput([Fault(pointer="/agent", rule="not", value="yourself")])
     mandate = Mandate(
@@ -246,7 +246,7 @@ def _find_or_open(tx: Transaction, document: tuple[str, str], name: str | None) 
     if not persons.is_free(session, vault, account.subject, *document):
         # a clerk at another counter has created the account at the same time
         return persons.find(session, vault, *document) or account.subject
-    known = opened.claim(session, vault, document, name, now)
+    known = unclaimed_accounts.claim(session, vault, document, name, now)
     if known is not None:
         # a partner has filed for the child before
         persons.raise_level(session, known, IN_PERSON, COUNTER, tx.actor.subject, now)

@@ -6,8 +6,8 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from services.identity.base import IdentityBase, rpc_in_transaction
-from services.identity.mandates import by_apps
 from services.identity.mandates import commands as mandate_commands
+from services.identity.mandates import granted_via_apps
 from services.identity.mandates import queries as mandate_queries
 
 
@@ -16,8 +16,8 @@ class MandateEntrypoints(IdentityBase):
     grant_mandate = rpc_in_transaction(mandate_commands.grant)
     accept_mandate = rpc_in_transaction(mandate_commands.accept)
     end_mandate = rpc_in_transaction(mandate_commands.end)
-    get_app = rpc_in_transaction(by_apps.get_app)
-    end_app_and_mandates = rpc_in_transaction(by_apps.end_app)
+    get_app = rpc_in_transaction(granted_via_apps.get_app)
+    end_app_and_mandates = rpc_in_transaction(granted_via_apps.end_app)
 
     @rpc
     def confirm_guardianship(

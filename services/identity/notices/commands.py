@@ -19,7 +19,7 @@ from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.ssrf_guard import Endpoint
 from services.identity import metrics
 from services.identity import store as identity_store
-from services.identity.notices import outcomes, store
+from services.identity.notices import retry_policy, store
 from services.identity.notices.store import Notice, Sight
 from services.identity.oauth.logout_token import logout_token
 from services.identity.oauth.tokens import Issuer
@@ -36,7 +36,7 @@ process dies, another one sends the notice after this time."""
 
 _USER_AGENT = "OneHall-Logout/1"
 
-for _word in outcomes.FINAL:
+for _word in retry_policy.FINAL:
     metrics.logout_notices.labels(_word)
 
 
@@ -92,13 +92,13 @@ def take_due(
 def settle(session: Session, attempts: Sequence[Attempt], now: datetime) -> list[str]:
     """Save the results of sent logout notices, and return what became of each. The caller counts them in the metrics
     after the transaction."""
-    words = [outcomes.outcome(result, message.notice.attempts) for message, result in attempts]
+    words = [retry_policy.outcome(result, message.notice.attempts) for message, result in attempts]
     over, later = [], {}
     for (message, result), word in zip(attempts, words, strict=True):
-        if word in outcomes.FINAL:
+        if word in retry_policy.FINAL:
             over.append(message.notice.id)
         else:
-            later[message.notice.id] = now + outcomes.pause(result, message.notice.attempts)
+            later[message.notice.id] = now + retry_policy.pause(result, message.notice.attempts)
     if over:
         store.remove(session, over)
     if later:
@@ -110,7 +110,7 @@ def count(attempts: Sequence[Attempt], words: Sequence[str]) -> None:
     for word, times in Counter(words).items():
         metrics.logout_notices.labels(word).inc(times)
     for (message, result), word in zip(attempts, words, strict=True):
-        if word in (outcomes.REFUSED, GIVEN_UP):
+        if word in (retry_policy.REFUSED, GIVEN_UP):
             said = result.error or result.status_code
             log.error(
                 "the client %s could not be told that a session has ended, and there are no more attempts (%s): %s",

@@ -14,14 +14,14 @@ from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from chassis.util import clock
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
-from services.identity.notices.office_times import follow_offices
-from services.identity.notices.questions import Questions
-from services.identity.notices.sending import NoticeSender
+from services.identity.encryption import Seal
+from services.identity.notices.gateway_requests import Questions
+from services.identity.notices.logout_sender import NoticeSender
 from services.identity.notices.settings import NoticeSettings
-from services.identity.oauth.keys import load_keys
-from services.identity.oauth.pairwise import Subjects
+from services.identity.notices.staff_sync_scheduler import follow_offices
+from services.identity.oauth.pairwise_subjects import Subjects
+from services.identity.oauth.signing_keys import load_keys
 from services.identity.oauth.tokens import Issuer
-from services.identity.sealing import Seal
 
 _CONNECTIONS = 2
 

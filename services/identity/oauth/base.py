@@ -8,10 +8,10 @@ from datetime import timedelta
 
 from chassis.runtime.rpc_shortcuts import RpcWith
 from services.identity.base import IdentityBase
-from services.identity.oauth.client_limits import ClientLimits
-from services.identity.oauth.keys import KeyRing
-from services.identity.oauth.pairwise import Subjects
+from services.identity.oauth.clients.rate_limits import ClientLimits
+from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.server import Provider
+from services.identity.oauth.signing_keys import KeyRing
 from services.identity.oauth.tokens import BrokerResource, Issuer
 from services.identity.transaction import Transaction
 

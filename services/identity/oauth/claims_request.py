@@ -16,7 +16,7 @@ from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Payload
 
 from services.identity.assurance import rank
 from services.identity.oauth.claims import SCOPE_OF
-from services.identity.text import is_text
+from services.identity.text_validation import is_text
 
 MAX_LENGTH = 4_000
 MAX_VALUES, MAX_VALUE = 10, 200

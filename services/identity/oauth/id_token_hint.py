@@ -11,7 +11,7 @@ from joserfc.jwk import KeySet
 
 from chassis.db.database import Session
 from services.identity.clients.domain import SIGNING_ALGORITHMS, Client
-from services.identity.oauth.keys import find_former
+from services.identity.oauth.signing_keys import find_former
 from services.identity.oauth.tokens import Issuer
 
 

@@ -13,9 +13,9 @@ from typing import Any
 from authlib.oauth2.rfc6749 import InvalidRequestError
 from authlib.oauth2.rfc7662 import IntrospectionEndpoint as BaseEndpoint
 
-from services.identity.oauth import refreshing
+from services.identity.oauth import refresh_tokens
 from services.identity.oauth.access_tokens import find_live_token
-from services.identity.oauth.client_authentication import ClientNotAuthentic
+from services.identity.oauth.clients.client_authentication import ClientNotAuthentic
 from services.identity.oauth.http import ProviderRequest
 from services.identity.oauth.tokens import BEARER, DPOP
 
@@ -77,7 +77,7 @@ class IntrospectionEndpoint(BaseEndpoint):
 
     def _refresh_token(self, secret: str) -> KnownToken | None:
         server = self.server
-        found = refreshing.find_unused(server.session, secret, server.now)
+        found = refresh_tokens.find_unused(server.session, secret, server.now)
         client = server.query_client(found.family.client_id) if found else None
         if found is None or client is None:
             return None

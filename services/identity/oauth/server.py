@@ -15,10 +15,12 @@ from authlib.oauth2.rfc6749 import (
 
 from services.identity import store
 from services.identity.clients.domain import SCOPES, Client
-from services.identity.oauth import client_assertion, dpop, http, resources, tokens
-from services.identity.oauth.client import RegisteredClient
-from services.identity.oauth.client_authentication import authenticate_client
-from services.identity.oauth.client_limits import ClientLimits
+from services.identity.encryption import hash_secret
+from services.identity.oauth import dpop, http, resource_indicators, tokens
+from services.identity.oauth.clients import client_assertion
+from services.identity.oauth.clients.authlib_client import RegisteredClient
+from services.identity.oauth.clients.client_authentication import authenticate_client
+from services.identity.oauth.clients.rate_limits import ClientLimits
 from services.identity.oauth.grants.authorization_code import AuthorizationCodeGrant
 from services.identity.oauth.grants.client_credentials import ClientCredentialsGrant
 from services.identity.oauth.grants.device_code import DeviceCodeGrant
@@ -32,7 +34,6 @@ from services.identity.oauth.revocation import RevocationEndpoint
 from services.identity.oauth.store import use_assertion
 from services.identity.oauth.tokens import Issuer
 from services.identity.oauth.userinfo import UserInfoEndpoint
-from services.identity.sealing import hash_secret
 from services.identity.transaction import Transaction
 
 GRANTS: tuple[tuple[Any, tuple[Any, ...]], ...] = (
@@ -115,7 +116,7 @@ class Provider(AuthorizationServer):
         if request.payload.grant_type is None:
             raise InvalidRequestError("Missing 'grant_type' in request.")
         grant = super().get_token_grant(request)
-        resources.require_served(request.payload, grant.GRANT_TYPE)
+        resource_indicators.require_served(request.payload, grant.GRANT_TYPE)
         return grant
 
     def generate_token(

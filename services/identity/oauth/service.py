@@ -8,11 +8,12 @@ from typing import Any
 
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
-from services.identity.oauth import access_tokens, authorization, device_approval, end_session, protocol
+from services.identity.oauth import access_tokens
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.base import ProviderBase, rpc_with_provider
+from services.identity.oauth.endpoints import authorization, device_approval, end_session, router
 from services.identity.oauth.http import HttpRequest
-from services.identity.oauth.keys import load_keys, rotate
+from services.identity.oauth.signing_keys import load_keys, rotate
 
 
 class ProtocolEntrypoints(ProviderBase):
@@ -23,7 +24,7 @@ class ProtocolEntrypoints(ProviderBase):
     def answer_protocol(self, endpoint: str, method: str, url: str, headers: Any, body: str) -> dict[str, Any]:
         request = HttpRequest.of(method, url, headers, body)
         with self._transaction() as tx:
-            return protocol.answer_protocol(self._provider(tx), endpoint, request)
+            return router.answer_protocol(self._provider(tx), endpoint, request)
 
     get_subject = rpc_with_provider(access_tokens.get_subject)
 

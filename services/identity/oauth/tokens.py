@@ -23,16 +23,16 @@ from contracts.events import EvidenceAnswered
 from services.identity.accounts.domain import Account
 from services.identity.assurance import TWO_FACTORS, level_of
 from services.identity.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, may_know_work
+from services.identity.encryption import new_secret
 from services.identity.mandates.store import list_principals
-from services.identity.oauth import refreshing
+from services.identity.oauth import refresh_tokens
 from services.identity.oauth.claims import values_of
 from services.identity.oauth.claims_request import ClaimsRequest
-from services.identity.oauth.disclosures import note_disclosure
+from services.identity.oauth.disclosure_log import note_disclosure
 from services.identity.oauth.domain import ACCESS_TOKEN_LIFETIME, EXCHANGED_LIFETIME, TokenFamily, access_token_lifetime
-from services.identity.oauth.keys import ALGORITHM, SigningKeys
-from services.identity.oauth.pairwise import Subjects
-from services.identity.oauth.refreshing import Claimed
-from services.identity.sealing import new_secret
+from services.identity.oauth.pairwise_subjects import Subjects
+from services.identity.oauth.refresh_tokens import Claimed
+from services.identity.oauth.signing_keys import ALGORITHM, SigningKeys
 from services.identity.transaction import Transaction
 
 BEARER, DPOP = "Bearer", "DPoP"
@@ -171,9 +171,9 @@ def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, sc
         claims["represents"] = principals
     tokens = _api_token(issuer, client, claims, scope, _Life(now, provider.dpop_jkt))
     if grantee.claimed is not None:
-        tokens["refresh_token"] = refreshing.issue_next(session, client, grantee.claimed, now)
+        tokens["refresh_token"] = refresh_tokens.issue_next(session, client, grantee.claimed, now)
     elif "offline_access" in grantee.family.scope.split() and REFRESH_TOKEN in client.grants:
-        tokens["refresh_token"] = refreshing.issue_first(session, client, grantee.family, now)
+        tokens["refresh_token"] = refresh_tokens.issue_first(session, client, grantee.family, now)
     return tokens
 
 

@@ -16,7 +16,7 @@ from services.identity.oauth import dpop
 from services.identity.oauth.access_tokens import LiveToken, find_live_token
 from services.identity.oauth.claims import claims_of_scopes, values_of
 from services.identity.oauth.claims_request import ClaimsRequest
-from services.identity.oauth.disclosures import note_disclosure
+from services.identity.oauth.disclosure_log import note_disclosure
 from services.identity.oauth.http import ProviderRequest
 
 

@@ -12,13 +12,13 @@ from typing import Final
 from contracts import access, typed
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from services.identity.access_log.commands import note_act
-from services.identity.access_log.domain import Look
 from services.identity.accounts.roles import CLERK, OFFICER
-from services.identity.identifiers import opened
+from services.identity.audit_log.commands import note_act
+from services.identity.audit_log.domain import Look
+from services.identity.identifiers import unclaimed_accounts
 from services.identity.identifiers.domain import PHONE, require_document
-from services.identity.limits import guard
-from services.identity.limits.domain import PERSON_SEARCH
+from services.identity.rate_limits import limiter
+from services.identity.rate_limits.domain import PERSON_SEARCH
 from services.identity.transaction import Call
 
 _PURPOSES: Final = {OFFICER: access.HANDLING, CLERK: access.COUNTER}
@@ -42,8 +42,8 @@ def find_applicants(call: Call, number: object) -> list[str]:
     phone = typed.phone(number) if isinstance(number, str) else None
     kind, value = (PHONE, phone) if phone else require_document(number)
     with call.transaction() as tx:
-        guard.require_tries(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
-        holders = opened.find_accounts(tx.session, tx.keys.vault, [(kind, value)]).get((kind, value), [])
+        limiter.require_tries(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
+        holders = unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [(kind, value)]).get((kind, value), [])
         subjects = [each.subject for each in holders]
         for subject in subjects:
             if subject != actor.subject:

@@ -13,22 +13,22 @@ from chassis.db.database import Session
 from contracts import access, typed
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity import store as identity_store
-from services.identity.access_log.commands import note_look
-from services.identity.access_log.domain import Look
 from services.identity.accounts.domain import Account
 from services.identity.assurance import CHECKED, COUNTER, IN_PERSON, REGISTRY
-from services.identity.identifiers import names, store
+from services.identity.audit_log.commands import note_look
+from services.identity.audit_log.domain import Look
+from services.identity.counter_presence import enumeration_limit
+from services.identity.counter_presence.domain import CLERK, mask_name, require_clerk
+from services.identity.counter_presence.store import is_served
+from services.identity.identifiers import lookup, store
 from services.identity.identifiers.domain import ID_NUMBER, mask, require_document
-from services.identity.persons import joining
-from services.identity.persons.cards import name_faults
-from services.identity.persons.claims import tell_holder
-from services.identity.persons.registry import Outcome, Registry
-from services.identity.persons.registry_questions import Question
+from services.identity.persons import account_merge
+from services.identity.persons.contact_claims import tell_holder
+from services.identity.persons.id_documents import name_faults
+from services.identity.persons.registry_client import Outcome, Registry
+from services.identity.persons.registry_requests import Question
 from services.identity.persons.tables import registry_checks
-from services.identity.presence import unknown_numbers
-from services.identity.presence.domain import CLERK, mask_name, require_clerk
-from services.identity.presence.store import is_served
-from services.identity.text import is_same_name
+from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call, Transaction
 
 MOST_CHECKS = 5
@@ -210,10 +210,10 @@ def raise_at_counter(
     require_clerk(call.actor)
     shown = ShownDocument(require_document(id_number), require_document(former, "/former") if former else None, name)
     with call.transaction() as tx:
-        unknown_numbers.count_unknown(tx)
+        enumeration_limit.count_unknown(tx)
         raised = _raise_at_counter(tx, named, shown)
         if isinstance(raised, dict):
-            unknown_numbers.uncount_unknown(tx)
+            enumeration_limit.uncount_unknown(tx)
     # raise the error after the transaction, because the count, the entry in the access log and the notice to the other
     # owner must be saved
     if not isinstance(raised, dict):
@@ -223,7 +223,7 @@ def raise_at_counter(
 
 def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict[str, Any] | NotFound | InvalidInput:
     session, vault, actor = tx.session, tx.keys.vault, tx.actor
-    account = identity_store.get_account(session, names.find(session, vault, named) or "")
+    account = identity_store.get_account(session, lookup.find(session, vault, named) or "")
     if account is None or account.subject == actor.subject or account.roles:
         return NotFound("person")
     note_look(tx, Look.by(actor, account.subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
@@ -233,10 +233,12 @@ def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict
     if known_so_far and not {shown.document, shown.former} & {*known_so_far}:
         return NotFound("person")
     holder = store.find(session, vault, *shown.document)
-    is_joined = holder not in (None, account.subject) and joining.can_join(tx, str(holder), account, shown.document)
+    is_joined = holder not in (None, account.subject) and account_merge.can_join(
+        tx, str(holder), account, shown.document
+    )
     if is_joined:
-        joining.join(tx, str(holder), account)
-        joining.note_joined(tx, account.subject)
+        account_merge.join(tx, str(holder), account)
+        account_merge.note_joined(tx, account.subject)
     elif shown.document not in known_so_far:
         # if another account has the document, say this first, because the clerk then helps the person with that one
         fault = None if known_so_far or holder else _fault_of_owner(tx, account, shown, said)
@@ -245,7 +247,7 @@ def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict
         if not _confirm(tx, account.subject, shown.document):
             return InvalidInput([Fault(pointer="/id_number", rule="unique", value=None)])
     store.raise_level(session, account.subject, IN_PERSON, COUNTER, actor.subject, tx.now)
-    is_followed = joining.follow_at_counter(tx, shown.document, account.subject)
+    is_followed = account_merge.follow_at_counter(tx, shown.document, account.subject)
     return {"name": mask_name(account.name), "level": IN_PERSON, "joined": is_joined or is_followed}
 
 

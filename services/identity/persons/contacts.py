@@ -7,12 +7,12 @@ from typing import Any
 from chassis.db.prepared_statements import Prepared
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
-from services.identity.access_log.commands import A_DAY, note_looks, remembered_as
-from services.identity.access_log.domain import Look
 from services.identity.accounts.roles import usable
-from services.identity.endpoints.commands import addresses_of
+from services.identity.audit_log.commands import A_DAY, note_looks, remembered_as
+from services.identity.audit_log.domain import Look
 from services.identity.identifiers.store import open_row
-from services.identity.text import is_text
+from services.identity.push_endpoints.commands import addresses_of
+from services.identity.text_validation import is_text
 from services.identity.transaction import Transaction
 
 _MOST = 500

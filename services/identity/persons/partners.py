@@ -7,17 +7,17 @@ from typing import Any, Final
 
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
-from services.identity.access_log.commands import note_act, note_look
-from services.identity.access_log.domain import Look
 from services.identity.assurance import PARTNER
+from services.identity.audit_log.commands import note_act, note_look
+from services.identity.audit_log.domain import Look
 from services.identity.identifiers import store
-from services.identity.identifiers.opened import find_accounts
-from services.identity.limits import guard
-from services.identity.limits import store as limit_store
-from services.identity.limits.domain import PARTNER_NAMES, PARTNER_PERSON
-from services.identity.persons.cards import Card, read_card
-from services.identity.persons.opening import find_or_open
-from services.identity.text import is_same_name
+from services.identity.identifiers.unclaimed_accounts import find_accounts
+from services.identity.persons.account_provisioning import find_or_open
+from services.identity.persons.id_documents import Card, read_card
+from services.identity.rate_limits import limiter
+from services.identity.rate_limits import store as limit_store
+from services.identity.rate_limits.domain import PARTNER_NAMES, PARTNER_PERSON
+from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call, Transaction
 
 OPENED: Final = "opened-by-partner"
@@ -70,7 +70,7 @@ def _identify(tx: Transaction, card: Card) -> dict[str, Any] | None:
         limits.bucket(PARTNER_NAMES, partner),
         limits.bucket(PARTNER_PERSON, f"{partner} {' '.join(card.document)}"),
     ]
-    guard.require_tries(tx, tries)
+    limiter.require_tries(tx, tries)
     (found,) = find_or_open(tx, [card], PARTNER)
     if found is None:
         # the partner has learned that the number has an account with another name

@@ -4,15 +4,15 @@ passwords, and all other sessions and recoveries end."""
 from __future__ import annotations
 
 from contracts.errors import Fault, InvalidInput
-from services.identity import password_rules, passwords
+from services.identity import password_hashing, password_rules
 from services.identity import store as identity_store
-from services.identity.factors import store
-from services.identity.factors.owner import lock_fresh_owner, require_fresh_owner
-from services.identity.limits import guard
-from services.identity.limits import store as limits
-from services.identity.limits.domain import PASSWORD_AGAIN
-from services.identity.recovery import waiting
-from services.identity.recovery.finishing import own_data
+from services.identity.account_recovery import waiting_period
+from services.identity.account_recovery.password_reset import own_data
+from services.identity.auth_factors import store
+from services.identity.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
+from services.identity.rate_limits import limiter
+from services.identity.rate_limits import store as limits
+from services.identity.rate_limits.domain import PASSWORD_AGAIN
 from services.identity.security_notices.commands import note_change
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
@@ -33,20 +33,20 @@ def change_password(call: Call, secret: str, old: str, new: str) -> None:
         own = own_data(tx, account.subject)
         # limit the tries, because somebody could guess the old password in a browser that the owner left open
         tries = [tx.keys.limits.bucket(PASSWORD_AGAIN, account.subject)]
-        guard.require_tries(tx, tries)
-        has_none = known is not None and known[1] == passwords.NOBODY
+        limiter.require_tries(tx, tries)
+        has_none = known is not None and known[1] == password_hashing.NOBODY
         if has_none:
             require_fresh_owner(tx, secret)
-    if known is None or not (has_none or call.offload(passwords.is_password, known[1], old)):
+    if known is None or not (has_none or call.offload(password_hashing.is_password, known[1], old)):
         raise InvalidInput([Fault(pointer="/old", rule="password", value="wrong")])
     call.offload(password_rules.require_acceptable, new, own, "/new")
-    new_hash = call.offload(passwords.hash_password, new)
+    new_hash = call.offload(password_hashing.hash_password, new)
     with call.transaction() as tx:
         limits.put_back(tx.session, tries)
         # lock rows in the same order as a sign-in does, so that the two cannot block each other (see the module
         # `waiting`)
         store.lock_all_pending(tx.session, account.subject)
-        waiting.cancel_by_owner(tx, account.subject)
+        waiting_period.cancel_by_owner(tx, account.subject)
         if has_none:
             # no former password shows whether the owner has answered "this was not me" meanwhile
             lock_fresh_owner(tx, secret)

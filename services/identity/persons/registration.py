@@ -13,18 +13,18 @@ from datetime import timedelta
 
 from contracts import typed
 from contracts.errors import Fault, InvalidInput, NotFound
-from services.identity import registering
+from services.identity import account_creation
 from services.identity import store as identity_store
 from services.identity.accounts.domain import LOCALES, Account, new_username
-from services.identity.codes.commands import begin_with_code, check_code, issue_code
-from services.identity.codes.domain import WAY_OF, Recipient
+from services.identity.encryption import Seal, hash_secret, new_secret
 from services.identity.identifiers import store
 from services.identity.identifiers.domain import DOCUMENTS, ID_NUMBER, PHONE, Particulars, normalize, spelled
 from services.identity.keys import Keys
+from services.identity.otp.commands import begin_with_code, check_code, issue_code
+from services.identity.otp.domain import WAY_OF, Recipient
 from services.identity.persons import registration_store
-from services.identity.persons.cards import name_faults
+from services.identity.persons.id_documents import name_faults
 from services.identity.persons.registration_store import Registration
-from services.identity.sealing import Seal, hash_secret, new_secret
 from services.identity.transaction import Call, Transaction
 
 LIFETIME = timedelta(minutes=30)
@@ -117,7 +117,7 @@ def finish_registration(call: Call, secret: str, said: dict[str, str]) -> Accoun
         identity_store.set_language(session, subject, registration.locale)
 
     password = said.get("password", "")
-    return registering.register_account(call, account, particulars, password, confirm=confirm, faults=faults)
+    return account_creation.register_account(call, account, particulars, password, confirm=confirm, faults=faults)
 
 
 def check_details(call: Call, secret: str, said: dict[str, str]) -> None:
@@ -128,7 +128,7 @@ def check_details(call: Call, secret: str, said: dict[str, str]) -> None:
     """
     registration = _require_proved(call, secret)
     account, particulars, faults = _new_account(registration, _addresses(call.keys, registration), said)
-    registering.require_right(call, account, particulars, said.get("password", ""), faults)
+    account_creation.require_right(call, account, particulars, said.get("password", ""), faults)
 
 
 def _require_proved(call: Call, secret: str) -> Registration:

@@ -9,33 +9,33 @@ from typing import Any
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from contracts.actors import Actor
+from services.identity.access_disputes.queries import list_own
 from services.identity.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.identifiers import store as persons
-from services.identity.limits import guard
-from services.identity.limits.domain import PASSWORD_AGAIN
-from services.identity.look_reports.queries import list_own
 from services.identity.persons import (
-    address_change,
+    account_closure,
     assurance_levels,
-    at_counter,
-    by_authority,
-    claims,
-    closing,
+    contact_change,
+    contact_claims,
     contacts,
-    known_facts,
+    counter_registration,
+    email_bounces,
     language,
-    own_data,
     partners,
     password_change,
-    register_elsewhere,
+    personal_data_export,
+    prefill_facts,
     registration,
-    security,
-    senders,
+    registry_use_cases,
+    security_overview,
+    sender_lookup,
     text_size,
-    unreachable,
+    written_authority,
 )
-from services.identity.persons.registry import Registry, open_registry
-from services.identity.persons.registry_questions import Access, Asked
+from services.identity.persons.registry_client import Registry, open_registry
+from services.identity.persons.registry_requests import Access, Asked
+from services.identity.rate_limits import limiter
+from services.identity.rate_limits.domain import PASSWORD_AGAIN
 from services.identity.settings import IdentitySettings
 
 _PLAIN_MAILS = 500
@@ -54,7 +54,7 @@ class PersonEntrypoints(IdentityBase):
         return registration.finish_registration(self._call(), secret, said).username
 
     check_registration = rpc_with_call(registration.check_details)
-    answer_claims = rpc_in_transaction(claims.answer_claims)
+    answer_claims = rpc_in_transaction(contact_claims.answer_claims)
     choose_language = rpc_in_transaction(language.choose_language)
     choose_text_size = rpc_in_transaction(text_size.choose_text_size)
 
@@ -71,51 +71,51 @@ class PersonEntrypoints(IdentityBase):
         if asked is None:
             # a gateway of the former release cannot take the question to the register
             return assurance_levels.check_registry(self._call(), _registry(self.settings), id_number)
-        return register_elsewhere.check_registry(self._call(), self.settings, id_number, asked, name)
+        return registry_use_cases.check_registry(self._call(), self.settings, id_number, asked, name)
 
     raise_assurance = rpc_with_call(assurance_levels.raise_at_counter)
-    prove_presence = rpc_with_call(at_counter.serve_card)
+    prove_presence = rpc_with_call(counter_registration.serve_card)
 
     @rpc
     def register_at_counter(self, id_number: str, name: str, asked: Asked | None = None) -> dict[str, Any]:
         if asked is not None:
-            return register_elsewhere.register_at_counter(self._call(), self.settings, id_number, name, asked)
+            return registry_use_cases.register_at_counter(self._call(), self.settings, id_number, name, asked)
         registry = _registry(self.settings) if self.settings.registry_url is not None else None
-        return at_counter.register_at_counter(self._call(), registry, id_number, name)
+        return counter_registration.register_at_counter(self._call(), registry, id_number, name)
 
-    prove_by_authority = rpc_with_call(by_authority.prove_by_authority)
+    prove_by_authority = rpc_with_call(written_authority.prove_by_authority)
     identify_for_partner = rpc_with_call(partners.identify_for_partner)
     get_applicant_match = rpc_with_call(partners.get_applicant_match)
-    get_id_number = rpc_in_transaction(own_data.get_id_number)
-    get_known_facts = rpc_in_transaction(known_facts.get_known_facts)
+    get_id_number = rpc_in_transaction(personal_data_export.get_id_number)
+    get_known_facts = rpc_in_transaction(prefill_facts.get_known_facts)
 
     @rpc
     def list_known_facts(self, actors: list[dict[str, Any]]) -> list[dict[str, Any] | None]:
         """Return what `get_known_facts` returns, for several callers at once. The gateway collects requests that come
         at the same moment."""
         with self._transaction() as tx:
-            return known_facts.list_known_facts(tx, [Actor.from_dict(actor) for actor in actors])
+            return prefill_facts.list_known_facts(tx, [Actor.from_dict(actor) for actor in actors])
 
     @rpc
     def get_personal_data(self) -> dict[str, Any]:
         with self._transaction() as tx:
-            data = own_data.get_personal_data(tx)
+            data = personal_data_export.get_personal_data(tx)
             return data | {"look_reports": list_own(tx, tx.actor.subject)}
 
     @rpc
     def close_account(self, password: str, session: str | None = None) -> None:
         call = self._call()
         with call.transaction() as tx:
-            guard.require_tries(tx, [tx.keys.limits.bucket(PASSWORD_AGAIN, tx.actor.subject)])
-        closing.close_account(call, password, session)
+            limiter.require_tries(tx, [tx.keys.limits.bucket(PASSWORD_AGAIN, tx.actor.subject)])
+        account_closure.close_account(call, password, session)
 
-    get_security = rpc_in_transaction(security.get_security)
+    get_security = rpc_in_transaction(security_overview.get_security)
     change_password = rpc_with_call(password_change.change_password)
-    begin_address_change = rpc_in_transaction(address_change.begin)
-    finish_address_change = rpc_with_call(address_change.finish)
+    begin_address_change = rpc_in_transaction(contact_change.begin)
+    finish_address_change = rpc_with_call(contact_change.finish)
     get_contacts = rpc_in_transaction(contacts.get_contacts)
-    find_sender = rpc_in_transaction(senders.find_sender)
-    mark_unreachable = rpc_in_transaction(unreachable.mark_unreachable)
+    find_sender = rpc_in_transaction(sender_lookup.find_sender)
+    mark_unreachable = rpc_in_transaction(email_bounces.mark_unreachable)
 
     @timer(interval=60)
     def seal_plain_mails(self) -> None:

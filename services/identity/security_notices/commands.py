@@ -18,7 +18,7 @@ from contracts import security
 from contracts.actors import Actor
 from contracts.events import SecurityChanged
 from services.identity import store as identity_store
-from services.identity.codes.domain import WAY_OF
+from services.identity.otp.domain import WAY_OF
 from services.identity.security_notices import disputes, store
 from services.identity.transaction import Transaction
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import NotFound
-from services.identity.limits import guard
-from services.identity.limits import store as limit_store
-from services.identity.limits.domain import RECOVERY_ADDRESS
+from services.identity.rate_limits import limiter
+from services.identity.rate_limits import store as limit_store
+from services.identity.rate_limits.domain import RECOVERY_ADDRESS
 from services.identity.security_notices import store
 from services.identity.transaction import Call
 
@@ -17,7 +17,7 @@ def require_notice(call: Call, code: str) -> Any:
     and `TooManyAttempts` after too many wrong codes."""
     buckets = call.keys.limits.of_address(RECOVERY_ADDRESS)
     with call.transaction() as tx:
-        guard.require_tries(tx, buckets)
+        limiter.require_tries(tx, buckets)
         found = store.find(tx.session, tx.keys.notices.hashes(code), tx.now)
         if found is not None:
             limit_store.put_back(tx.session, buckets)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import Fault, InvalidInput
-from services.identity.codes.commands import require_sender
+from services.identity.encryption import SealedOtherwise
 from services.identity.identifiers.vault import Vault
-from services.identity.sealing import SealedOtherwise
+from services.identity.otp.commands import require_sender
 from services.identity.security_notices import store
 from services.identity.transaction import Transaction
 

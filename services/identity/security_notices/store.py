@@ -11,9 +11,9 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from contracts import security
-from services.identity.codes.domain import WAY_OF
 from services.identity.identifiers.domain import EMAIL, PHONE
 from services.identity.identifiers.tables import identifiers
+from services.identity.otp.domain import WAY_OF
 from services.identity.security_notices.tables import security_notice_addresses as addresses
 from services.identity.security_notices.tables import security_notices as notices
 from services.identity.tables import accounts

@@ -12,9 +12,9 @@ from datetime import datetime
 from chassis.db.database import Session
 from services.identity import metrics
 from services.identity.clients.domain import may_know_work
-from services.identity.device import store as device_store
-from services.identity.endpoints import store as endpoint_store
-from services.identity.sealing import hash_secret
+from services.identity.device_flow import store as device_store
+from services.identity.encryption import hash_secret
+from services.identity.push_endpoints import store as endpoint_store
 from services.identity.sessions import store
 from services.identity.sessions.domain import (
     GIVEN_UP,

@@ -10,7 +10,7 @@ from chassis.db.database import Session
 from contracts.actors import has_registered_itself
 from services.identity.accounts.domain import Account
 from services.identity.clients.domain import SCOPES, may_know_work
-from services.identity.sealing import hash_secret
+from services.identity.encryption import hash_secret
 from services.identity.sessions import commands, overview
 from services.identity.sessions.domain import Reason
 from services.identity.sessions.queries import require_owner

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import NotPermitted, SessionEnded
-from services.identity.sealing import hash_secret
+from services.identity.encryption import hash_secret
 from services.identity.sessions import store as sessions
 from services.identity.sessions.domain import BrowserSession
 from services.identity.transaction import Transaction

@@ -6,7 +6,7 @@ from __future__ import annotations
 from chassis.runtime.timer import timer
 from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.sessions import commands as sessions
-from services.identity.sessions import endpoints, own_sessions, queries
+from services.identity.sessions import own_sessions, push_subscriptions, queries
 
 
 class SessionEntrypoints(IdentityBase):
@@ -16,8 +16,8 @@ class SessionEntrypoints(IdentityBase):
     end_session = rpc_in_transaction(own_sessions.end_session)
     end_other_sessions = rpc_in_transaction(own_sessions.end_other_sessions)
     end_app = rpc_in_transaction(own_sessions.end_app)
-    add_endpoint = rpc_in_transaction(endpoints.add_endpoint)
-    keep_endpoint = rpc_in_transaction(endpoints.keep_endpoint)
+    add_endpoint = rpc_in_transaction(push_subscriptions.add_endpoint)
+    keep_endpoint = rpc_in_transaction(push_subscriptions.keep_endpoint)
 
     @timer(interval=30, ends_things=True)
     def end_expired_sessions(self) -> None:

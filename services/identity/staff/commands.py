@@ -14,20 +14,20 @@ from chassis.messaging import outbox
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.events import StaffAppointed, StaffLeft
-from services.identity.access_log.commands import note_act
-from services.identity.access_log.domain import administration_look
+from services.identity.account_creation import require_own_name
+from services.identity.account_recovery import store as recoveries
+from services.identity.account_recovery.assisted import hand_over
+from services.identity.account_recovery.domain import OPERATOR as BY_OPERATOR
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR, Post, staff_faults
-from services.identity.factors import store as factors
-from services.identity.factors.domain import RECOVERY
-from services.identity.recovery import store as recoveries
-from services.identity.recovery.assisted import hand_over
-from services.identity.recovery.domain import OPERATOR as BY_OPERATOR
-from services.identity.registering import require_own_name
+from services.identity.audit_log.commands import note_act
+from services.identity.audit_log.domain import administration_look
+from services.identity.auth_factors import store as factors
+from services.identity.auth_factors.domain import RECOVERY
 from services.identity.security_notices import commands as notices
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
-from services.identity.staff import office_store, revocations, store
+from services.identity.staff import role_mapping_store, role_revocations, store
 from services.identity.staff.store import Member
 from services.identity.transaction import Transaction
 
@@ -98,7 +98,7 @@ def resume(tx: Transaction, username: str) -> bool:
     they sign in there again. Raise `NotFound`, or `NotPermitted` for the caller's own account."""
     member = require_member(tx, username)
     if member.paused_roles:
-        office_store.forget_refusal(tx.session, member.subject)
+        role_mapping_store.forget_refusal(tx.session, member.subject)
         set_paused(tx, member, ())
     return bool(member.paused_roles)
 
@@ -188,7 +188,7 @@ def note_left(tx: Transaction, subject: str) -> None:
 
 def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Collection[str]) -> None:
     """Remember what an operator has changed in the roles that come from the person's office."""
-    given = office_store.get_given(tx.session, member.subject)
+    given = role_mapping_store.get_given(tx.session, member.subject)
     if given is None:
         return
     has_moved = post.has_left(member.post) and post.has_left(given.post)
@@ -196,7 +196,7 @@ def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Colle
     revoked = had if has_moved else had - set(post.roles)
     # a role in another department is not the one that the office gives
     restored = () if post.has_left(given.post) else granted
-    revocations.record(tx.session, member.subject, given, revoked=revoked, granted=restored)
+    role_revocations.record(tx.session, member.subject, given, revoked=revoked, granted=restored)
 
 
 def _tell(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:

@@ -10,11 +10,11 @@ from chassis.db.database import Session
 from contracts import access
 from contracts.actors import STAFF_ROLES
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from services.identity.access_log.commands import note_look
-from services.identity.access_log.domain import administration_look
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
-from services.identity.identifiers import names
+from services.identity.audit_log.commands import note_look
+from services.identity.audit_log.domain import administration_look
+from services.identity.identifiers import lookup
 from services.identity.identifiers.vault import Vault
 from services.identity.staff import store
 from services.identity.transaction import Transaction
@@ -76,7 +76,7 @@ def find(session: Session, load_vault: Callable[[], Vault], said: str) -> str:
     subject = store.find_subject(session, normalize_username(said) or "")
     if subject is not None:
         return subject
-    holder = next(iter(names.list_named(session, load_vault(), said)), None)
+    holder = next(iter(lookup.list_named(session, load_vault(), said)), None)
     if holder is None:
         raise NotFound("account", said)
     return holder.subject

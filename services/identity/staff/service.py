@@ -9,8 +9,8 @@ from typing import Any
 from chassis.runtime.rpc import rpc
 from contracts.errors import Fault, InvalidInput
 from services.identity.base import IdentityBase, rpc_in_transaction
-from services.identity.staff import commands, opening, queries
-from services.identity.staff.operators import require_fresh_operator, require_present_operator
+from services.identity.staff import commands, onboarding, queries
+from services.identity.staff.operator_auth import require_fresh_operator, require_present_operator
 from services.identity.transaction import Transaction
 
 A_PAGE = 50
@@ -55,10 +55,10 @@ class StaffEntrypoints(IdentityBase):
 
     @rpc
     def add_staff_member(self, session: str, said: dict[str, Any]) -> str:
-        call, member = self._call(), opening.require_new_member(said)
+        call, member = self._call(), onboarding.require_new_member(said)
         with call.transaction() as tx:
             require_fresh_operator(tx, session, counted=True)
-        return opening.open_account(call, member)
+        return onboarding.open_account(call, member)
 
     @rpc
     def grant_role(

@@ -12,7 +12,7 @@ from pydantic import SecretStr, ValidationError
 
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.accounts.domain import LOCALES
-from services.identity.sealing import Seal, SealedOtherwise
+from services.identity.encryption import Seal, SealedOtherwise
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store
 from services.identity.upstreams.base import Kind, Options

@@ -12,8 +12,8 @@ from joserfc import jws, jwt
 from joserfc.errors import JoseError
 from joserfc.jwk import ECKey, RSAKey
 
-from services.identity.upstreams.asking import printable
 from services.identity.upstreams.base import WrongToken
+from services.identity.upstreams.http_client import printable
 
 ALGORITHMS = {
     f"{family}{bits}": kind for family, kind in (("RS", "RSA"), ("PS", "RSA"), ("ES", "EC")) for bits in (256, 384, 512)

@@ -12,17 +12,17 @@ from contracts import id_numbers
 from contracts.errors import SessionEnded
 from services.identity import store
 from services.identity.accounts.roles import usable
+from services.identity.encryption import Seal, SealedOtherwise, hash_secret, new_secret
 from services.identity.identifiers.domain import EMAIL, ID_NUMBER, mask
 from services.identity.identifiers.store import get_address, get_confirmed
 from services.identity.mandate_requests.store import list_first
-from services.identity.oauth import refreshing
+from services.identity.oauth import refresh_tokens
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.server import Provider
 from services.identity.oauth.tokens import Grantee, family_of, issue_tokens
-from services.identity.sealing import Seal, SealedOtherwise, hash_secret, new_secret
 from services.identity.transaction import Transaction
+from services.identity.web_sessions import counter_visits
 from services.identity.web_sessions import store as web_store
-from services.identity.web_sessions import visits
 
 _RENEW_BEFORE = timedelta(seconds=60)
 """How long an access token that the gateway gets is still valid at least. If less time is left, the token is renewed
@@ -117,7 +117,7 @@ def _refresh(provider: Provider, client_id: str, refresh_token: str) -> dict[str
     """Renew the tokens of one of the platform's own clients. This does the same as the refresh token grant, but as a
     direct call instead of an HTTP request."""
     session, now = provider.session, provider.now
-    claimed = refreshing.claim(session, refresh_token, client_id, None, now)
+    claimed = refresh_tokens.claim(session, refresh_token, client_id, None, now)
     client = store.get_client(session, client_id)
     account = store.get_account(session, claimed.family.subject) if claimed else None
     if claimed is None or client is None or not client.is_live(now) or account is None:
@@ -160,7 +160,7 @@ def _replace(tx: Transaction, previous: str, family_id: str, subject: str) -> No
     """
     family_before = web_store.remove_web_session(tx.session, hash_secret(previous))
     if family_before is not None:
-        visits.move(tx.session, subject, family_before, family_id)
+        counter_visits.move(tx.session, subject, family_before, family_id)
         oauth_store.revoke_family(tx.session, family_before, tx.now)
 
 

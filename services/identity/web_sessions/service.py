@@ -9,8 +9,8 @@ from chassis.runtime.rpc import rpc
 from contracts.errors import SessionEnded
 from services.identity.base import rpc_in_transaction
 from services.identity.oauth.base import ProviderBase, rpc_with_provider
-from services.identity.web_sessions import commands, visits
-from services.identity.web_sessions.acting import act_for
+from services.identity.web_sessions import commands, counter_visits
+from services.identity.web_sessions.delegation import act_for
 
 
 class WebSessionEntrypoints(ProviderBase):
@@ -44,14 +44,14 @@ class WebSessionEntrypoints(ProviderBase):
         with self._transaction() as tx:
             provider = self._provider(tx)
             found = commands.use_web_session(provider, session)
-            secret = visits.open_visit(provider, found["access_token"], presence_token) if found else None
+            secret = counter_visits.open_visit(provider, found["access_token"], presence_token) if found else None
         if secret is None:
             raise SessionEnded
         return secret
 
-    get_visit = rpc_with_provider(visits.get_visit)
+    get_visit = rpc_with_provider(counter_visits.get_visit)
 
     @rpc
     def end_visit(self, secret: str) -> None:
         with self._transaction() as tx:
-            visits.end_visit(tx.session, secret)
+            counter_visits.end_visit(tx.session, secret)

@@ -10,12 +10,12 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.notify import receipts
-from services.notify.bounces.reports import Complaint, Report
+from services.notify import delivery_receipts
+from services.notify.bounces.dsn_parser import Complaint, Report
 from services.notify.channels.base import Receipt
 from services.notify.channels.bounce_address import is_of_address
 from services.notify.deliveries import OF_ACCOUNTS, Way
-from services.notify.receipts import UNDELIVERED
+from services.notify.delivery_receipts import UNDELIVERED
 
 PROVIDER = "mail"
 
@@ -35,7 +35,7 @@ def settle(session: Session, reports: Sequence[Report]) -> Sequence[Any]:
     # the first report of a mail counts
     first = {report.delivery: report for report in reversed(reports) if report.delivery in known}
     told = [Receipt(report.delivery, PROVIDER, report.failure) for report in first.values()]
-    return receipts.settle(session, told)
+    return delivery_receipts.settle(session, told)
 
 
 def list_recipients(session: Session, complaints: Sequence[Complaint]) -> Sequence[str]:

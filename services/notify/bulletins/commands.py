@@ -14,9 +14,9 @@ from contracts.actors import Actor
 from contracts.envelope import Envelope
 from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
 from contracts.events import ItemChanged
-from services.notify.bulletins import domain, file_store, posts, store
-from services.notify.bulletins.content import CHANGE
+from services.notify.bulletins import cross_posts, domain, file_store, store
 from services.notify.bulletins.domain import Standing
+from services.notify.bulletins.validation import CHANGE
 
 PUBLISH: Final = "publish-bulletin"
 """The type of the scheduled event that publishes an approved bulletin at the chosen time."""
@@ -64,7 +64,7 @@ def publish(session: Session, due: Due, now: datetime) -> None:
     standing = store.lock(session, due.key)
     if standing is not None and standing.status == domain.APPROVED:
         store.publish(session, standing, now)
-        posts.add(session, standing)
+        cross_posts.add(session, standing)
 
 
 def tell_of_changed_item(session: Session, envelope: Envelope) -> None:
@@ -96,7 +96,7 @@ def lock(session: Session, actor: Actor, bulletin: str) -> Standing:
 
 def _submit(session: Session, standing: Standing, _: Actor, __: str | None, ___: datetime) -> None:
     has_picture = any(file["kind"] == "picture" for file in standing.content.get("files", ()))
-    if posts.WECHAT in standing.content.get("post_to", ()) and not has_picture:
+    if cross_posts.WECHAT in standing.content.get("post_to", ()) and not has_picture:
         raise InvalidInput([{"pointer": "/post_to", "rule": "pictureNeeded", "value": None}])
     store.set_status(session, standing, domain.SUBMITTED)
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from contracts.actors import Actor
 from contracts.errors import BulletinActionNotAllowed, BulletinChanged, BulletinIsOwn, NotPermitted
-from services.notify.bulletins.content import CHANGE
+from services.notify.bulletins.validation import CHANGE
 
 DRAFT: Final = "draft"
 SUBMITTED: Final = "submitted"

@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from contracts.actors import SYSTEM_SUBJECT, Actor
 from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from contracts.files import BULLETIN_TYPES, EXTENSIONS, MAX_BYTES, MEDIA_TYPES, PICTURES, VIDEOS
-from services.notify.bulletins import commands, content, domain, file_store, store
+from services.notify.bulletins import commands, domain, file_store, store, validation
 from services.notify.bulletins.domain import Standing
 
 MOST_FILES: Final = 20
@@ -38,9 +38,9 @@ def begin(session: Session, actor: Actor, bulletin: str, name: str, description:
     if len(standing.content.get("files", ())) >= MOST_FILES:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MOST_FILES}])
     extension = name.rpartition(".")[2].lower() if "." in name else ""
-    said = content.read_description(description, is_needed=extension not in _SPEAK_FOR_THEMSELVES)
+    said = validation.read_description(description, is_needed=extension not in _SPEAK_FOR_THEMSELVES)
     file = str(uuid.uuid4())
-    file_store.add(session, file, standing.id, content.read_file_name(name), said)
+    file_store.add(session, file, standing.id, validation.read_file_name(name), said)
     return {"id": file, "extension": extension, "types": list(BULLETIN_TYPES), "most_bytes": MAX_BYTES}
 
 

@@ -9,8 +9,8 @@ from typing import Any
 from chassis.db.database import Database
 from contracts.actors import Actor
 from contracts.errors import NotFound
-from services.notify.bulletins import domain, file_store, files, posts, public, store, views
-from services.notify.bulletins.public import Wanted
+from services.notify.bulletins import cross_posts, domain, file_store, files, public_search, store, views
+from services.notify.bulletins.public_search import Wanted
 from services.notify.bulletins.views import NamesOf
 from services.notify.queries import read_cursor, write_cursor
 
@@ -24,8 +24,8 @@ def list_bulletins(
     by which readers can filter."""
     size, after = _size(limit), read_cursor(cursor)
     with database.transaction() as session:
-        rows = public.list_rows(session, wanted, after, size + 1)
-        choices = public.list_facets(session) if facets else {}
+        rows = public_search.list_rows(session, wanted, after, size + 1)
+        choices = public_search.list_facets(session) if facets else {}
     shown = rows[:size]
     more = write_cursor(shown[-1].updated_at, shown[-1].id) if len(rows) > size else None
     return {"items": [views.entry(row, names_of) for row in shown], "next": more, **choices}
@@ -34,8 +34,8 @@ def list_bulletins(
 def get_bulletin(database: Database, bulletin: str, version: int | None, names_of: NamesOf) -> dict[str, Any]:
     known = require_id(bulletin)
     with database.transaction() as session:
-        row = public.get_row(session, known, version)
-        versions = public.list_versions(session, known)
+        row = public_search.get_row(session, known, version)
+        versions = public_search.list_versions(session, known)
     if row is None:
         raise NotFound("bulletin", bulletin)
     return views.whole(row, versions, names_of)
@@ -59,7 +59,7 @@ def get_of_department(database: Database, actor: Actor, bulletin: str, names_of:
     department = domain.require_editor(actor)
     with database.transaction() as session:
         row = store.get(session, require_id(bulletin))
-        posted = posts.find(session, row.id) if row else ()
+        posted = cross_posts.find(session, row.id) if row else ()
     if row is None or row.department != department:
         raise NotFound("bulletin", bulletin)
     standing = store.standing_of(row)
@@ -73,7 +73,7 @@ def get_of_department(database: Database, actor: Actor, bulletin: str, names_of:
         "actions": [action for action in standing.actions if not (is_own and action == domain.APPROVE)],
         "is_own": is_own,
         "post_to": standing.content.get("post_to", []),
-        "posts": [posts.view(each, standing) for each in posted],
+        "posts": [cross_posts.view(each, standing) for each in posted],
         **views.contents(standing.content, names_of),
     }
 

@@ -13,9 +13,9 @@ from chassis.runtime.timer import on_due, timer
 from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
-from services.notify.bulletins import commands, content, domain, files, indexing, posts, queries
-from services.notify.bulletins.public import Wanted
-from services.notify.directory import DirectoryUnavailable, directory_of
+from services.notify.bulletins import commands, cross_posts, domain, files, queries, search_index, validation
+from services.notify.bulletins.public_search import Wanted
+from services.notify.directory_client import DirectoryUnavailable, directory_of
 from services.notify.settings import NotifySettings
 
 
@@ -64,7 +64,7 @@ class BulletinEntrypoints(Service):
         """Save a draft and return its new revision. `revision` is the one that the editor has read, or 0 for a new
         bulletin."""
         domain.require_editor(self.actor)
-        checked = content.read(fields, clock.now())
+        checked = validation.read(fields, clock.now())
         self._require_known(checked["items"])
         if not self._is_at_home(checked["region"]):
             raise InvalidInput([{"pointer": "/region", "rule": "ownRegion", "value": None}])
@@ -83,7 +83,7 @@ class BulletinEntrypoints(Service):
         there."""
         known = self._require_own(bulletin)
         with self.database.transaction() as session:
-            posts.act(session, commands.lock(session, self.actor, known), post, action)
+            cross_posts.act(session, commands.lock(session, self.actor, known), post, action)
 
     @rpc
     def begin_bulletin_file(self, bulletin: str, name: str, description: str) -> dict[str, Any]:
@@ -133,7 +133,7 @@ class BulletinEntrypoints(Service):
 
     @timer(interval=600, wakes_on="bulletin_versions")
     def index_changes(self) -> None:
-        indexing.index_changes(self.database, directory_of(self.settings).item_names)
+        search_index.index_changes(self.database, directory_of(self.settings).item_names)
 
     def _require_known(self, items: list[str]) -> None:
         directory = directory_of(self.settings)

@@ -10,8 +10,8 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.notify.bulletins.content import words_of
 from services.notify.bulletins.domain import Standing
+from services.notify.bulletins.validation import words_of
 
 _ADD = text("INSERT INTO bulletins (id, department) VALUES (:id, :department) ON CONFLICT DO NOTHING RETURNING id")
 _ADD_VERSION = text(

@@ -6,10 +6,10 @@ from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from typing import Any, Final
 
-from services.notify.bulletins.content import CHANGE
 from services.notify.bulletins.domain import PUBLISHED, WITHDRAWN, Standing
-from services.notify.bulletins.wording import texts_of_change
-from services.notify.wording import ItemNames
+from services.notify.bulletins.rendering import texts_of_change
+from services.notify.bulletins.validation import CHANGE
+from services.notify.rendering import ItemNames
 
 NamesOf = Callable[[str], ItemNames]
 """A function that returns the name of a service item in each language. It may call another service, so it is called

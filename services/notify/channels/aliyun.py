@@ -23,10 +23,10 @@ from pydantic import Field, SecretStr
 from chassis.config.settings import Address, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.aliyun_signature import query_string, signed_headers
-from services.notify.channels.approved_templates import Approved, Templates, approved_for, is_abroad, no_template
+from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
 from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
-from services.notify.channels.silence import without_answer
-from services.notify.wording import CODE, NOTICE, RECOVERY
+from services.notify.channels.unanswered_requests import without_answer
+from services.notify.rendering import CODE, NOTICE, RECOVERY
 
 
 class AliyunSettings(ProcessSettings):

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Protocol, runtime_checkable
 
-from services.notify.wording import Text
+from services.notify.rendering import Text
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ class Message:
     """One message to one address, as a provider gets it.
 
     - `id`: the id of the delivery. It is the same at every attempt.
-    - `template`: what the message is about: the type of an event, or a word of `services.notify.wording` such as
+    - `template`: what the message is about: the type of an event, or a word of `services.notify.rendering` such as
       `CODE`.
     - `values`: the parts that change in the text. Providers that send only approved texts need them.
     - `approved`: for each such provider, the approved template, if an operator has set one for this text.

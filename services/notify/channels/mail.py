@@ -16,9 +16,9 @@ from chassis.config.settings import ProcessSettings
 from contracts.certificates import system_authorities
 from services.notify.channels.base import Away, Interrupted, Message, NotSent, Refused, Unanswered
 from services.notify.channels.bounce_address import bounce_address
-from services.notify.channels.mail_answers import read_answer, read_refusal, read_sender_refusal
-from services.notify.channels.mail_bytes import address_of, compose
-from services.notify.channels.mail_line import ANSWER_SECONDS, EncryptedLine, Line
+from services.notify.channels.mail_mime import address_of, compose
+from services.notify.channels.smtp_connection import ANSWER_SECONDS, EncryptedLine, Line
+from services.notify.channels.smtp_errors import read_answer, read_refusal, read_sender_refusal
 
 _SURE_SECONDS = 2.0
 """How long a connection may be idle and still be used without a check. After a longer time, it is tried first, because

@@ -10,7 +10,7 @@ import re
 from html import escape
 
 from chassis.util.linkify import linked
-from services.notify.wording import Text, mail_words
+from services.notify.rendering import Text, mail_words
 
 _LINK = re.compile(r"https?://[!-~]+")
 _WITH_WORDS = re.compile(rf"([^:：]{{1,60}})[:：] ?({_LINK.pattern})")

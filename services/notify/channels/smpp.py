@@ -19,7 +19,7 @@ from chassis.config.settings import ProcessSettings
 from services.notify.channels import smpp_receipts
 from services.notify.channels.base import Away, Message, NotSent, Receipt, Refused, Unanswered, Unexplained
 from services.notify.channels.smpp_ids import Ids
-from services.notify.channels.sms_parts import joining_header, split
+from services.notify.channels.sms_segments import joining_header, split
 
 log = logging.getLogger(__name__)
 

@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 
 import smpp34
 
-from services.notify.channels.sms_parts import UCS2
+from services.notify.channels.sms_segments import UCS2
 
 _TYPE, _RECEIPT = 0x3C, 0x04
 """`_TYPE` selects the bits of `esm_class` that say what a short message centre has sent. `_RECEIPT` is their value for

@@ -21,10 +21,10 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import Address, ProcessSettings
 from chassis.util import clock
-from services.notify.channels.approved_templates import Approved, Templates, approved_for, is_abroad, no_template
+from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
 from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
-from services.notify.channels.silence import without_answer
 from services.notify.channels.tencent_signature import CONTENT_TYPE, authorization
+from services.notify.channels.unanswered_requests import without_answer
 
 
 class TencentSettings(ProcessSettings):

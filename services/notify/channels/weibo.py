@@ -13,7 +13,7 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import Address, ProcessSettings
 from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused
-from services.notify.channels.silence import NOT_SENT
+from services.notify.channels.unanswered_requests import NOT_SENT
 
 MOST_TITLE: Final = 110
 """How many characters of a bulletin's title are posted at most. A post has 140 characters, and the link takes some of

@@ -20,10 +20,10 @@ from chassis.db.scheduled_events import Due
 from chassis.domain.calendars import MAINLAND, Calendars
 from chassis.util import clock
 from services.notify import store
-from services.notify.choices.domain import DAY, next_digest
-from services.notify.choices.store import LISTED_CHAT, LISTED_WORK
-from services.notify.choices.topics import WORK_DIGEST
 from services.notify.domain import MAIL
+from services.notify.preferences.domain import DAY, next_digest
+from services.notify.preferences.store import LISTED_CHAT, LISTED_WORK
+from services.notify.preferences.topics import WORK_DIGEST
 
 _LISTED = "listed"
 

@@ -17,17 +17,17 @@ from chassis.db.database import Database
 from contracts.actors import Actor
 from contracts.countries import MAINLAND
 from contracts.errors import Fault, InvalidInput, NotFound
-from services.notify import receipts
+from services.notify import delivery_receipts
 from services.notify.channels.base import Receipt
-from services.notify.choices.topics import is_still_true
-from services.notify.directory import Contact
+from services.notify.custom_templates import store as texts
+from services.notify.custom_templates.cache import chosen
+from services.notify.custom_templates.store import Text
+from services.notify.directory_client import Contact
 from services.notify.domain import LETTER, Form
 from services.notify.letters import store
 from services.notify.letters.domain import CAME_BACK, MOST, Office, number_of, office_of, range_of
-from services.notify.texts import store as texts
-from services.notify.texts.live import chosen
-from services.notify.texts.store import Text
-from services.notify.wording import ItemNames, Standing, Topic, known_locale, render_as
+from services.notify.preferences.topics import is_still_true
+from services.notify.rendering import ItemNames, Standing, Topic, known_locale, render_as
 
 
 class Directory(Protocol):
@@ -172,8 +172,8 @@ def note_return(database: Database, actor: Actor, number: str, reason: str) -> N
         delivery = store.find_posted(session, office, *ids) if ids else None
         if delivery is None:
             raise InvalidInput([Fault(pointer="/letter", rule="postedLetter", value=None)])
-        changed = receipts.settle(session, [Receipt(delivery, LETTER, reason)])
-    receipts.report(changed)
+        changed = delivery_receipts.settle(session, [Receipt(delivery, LETTER, reason)])
+    delivery_receipts.report(changed)
 
 
 def _find_printable(database: Database, office: Office, directory: Directory) -> tuple[list[Any], list[Any]]:

@@ -23,10 +23,10 @@ from sqlalchemy import (
 )
 
 from chassis.db.database import Session
-from services.notify.choices.topics import PROGRESS, events_of
 from services.notify.deliveries import is_over
 from services.notify.domain import LETTER
 from services.notify.letters.domain import PRINTED, PRINTING, Office
+from services.notify.preferences.topics import PROGRESS, events_of
 from services.notify.store import deliveries, preferences
 
 _ROW = deliveries.c

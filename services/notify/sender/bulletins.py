@@ -6,14 +6,14 @@ import asyncio
 from typing import Any
 
 from chassis.db.database import Database
-from services.notify.bulletins import posts, public
-from services.notify.bulletins.wording import more_at_the_source
-from services.notify.channels.articles import IN_THE_MAKING
+from services.notify.bulletins import cross_posts, public_search
+from services.notify.bulletins.rendering import more_at_the_source
 from services.notify.channels.base import Article, Message
+from services.notify.channels.wechat_articles import IN_THE_MAKING
 from services.notify.locales import LOCALES
+from services.notify.rendering import Text
 from services.notify.sender.claims import Claim
-from services.notify.sender.contents import NotWanted, Patience
-from services.notify.wording import Text
+from services.notify.sender.content_lookup import NotWanted, Patience
 
 
 class Bulletins:
@@ -32,7 +32,7 @@ class Bulletins:
         """
         row = await asyncio.to_thread(self._read, claim)
         is_public = row is not None and row.withdrawn_at is None and row.version == claim.text_version
-        is_wanted = is_public or claim.event == posts.REMOVED
+        is_wanted = is_public or claim.event == cross_posts.REMOVED
         if not is_wanted and not claim.is_unclear and not (claim.reference or "").startswith(IN_THE_MAKING):
             raise NotWanted
         texts = row.content["texts"] if row else {}
@@ -56,7 +56,7 @@ class Bulletins:
 
     def _read(self, claim: Claim) -> Any:
         with self._database.transaction() as session:
-            return public.get_row(session, claim.recipient, None)
+            return public_search.get_row(session, claim.recipient, None)
 
     async def sent(self, claim: Claim) -> None:
         """Do nothing, because a post needs no further step after it was sent."""

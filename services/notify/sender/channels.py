@@ -9,21 +9,21 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities, authorities_for
 from chassis.net.proxy_transport import AsyncProxied
-from services.notify.api import open_api
+from services.notify.api_client import open_api
 from services.notify.channels.aliyun import Aliyun
-from services.notify.channels.articles import Articles
 from services.notify.channels.base import Provider, Receipt
+from services.notify.channels.chat_bots import Robots
 from services.notify.channels.letter import Letter
 from services.notify.channels.mail import Mail
-from services.notify.channels.push import Push
-from services.notify.channels.robots import Robots
 from services.notify.channels.smpp import Smpp
 from services.notify.channels.tencent import Tencent
+from services.notify.channels.web_push import Push
 from services.notify.channels.wechat import Wechat
 from services.notify.channels.wechat_account import WechatAccount
+from services.notify.channels.wechat_articles import Articles
 from services.notify.channels.weibo import Weibo
 from services.notify.domain import FALLBACKS, LETTER, MAIL, PUSH, SMS, WECHAT
-from services.notify.endpoints import EndpointClient
+from services.notify.push_endpoint_client import EndpointClient
 from services.notify.sender.settings import SenderSettings
 
 log = logging.getLogger(__name__)

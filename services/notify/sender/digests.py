@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from services.notify.channels.base import Message
+from services.notify.rendering import render, render_digest
 from services.notify.sender.claims import Claim
-from services.notify.sender.contents import News, Piece
-from services.notify.wording import render, render_digest
+from services.notify.sender.content_lookup import News, Piece
 
 
 class Digests(News):

@@ -10,29 +10,29 @@ from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
 from chassis.observability import logs
 from contracts import security
-from services.notify.api import open_api
-from services.notify.bounces.reader import BounceReader
-from services.notify.bulletins import posts
+from services.notify.api_client import open_api
+from services.notify.bounces.poller import BounceReader
+from services.notify.bulletins import cross_posts
 from services.notify.channels.base import Connected
 from services.notify.channels.smpp import Smpp
-from services.notify.choices.topics import DIGEST
-from services.notify.codes import CodeClient
+from services.notify.custom_templates.cache import LiveTexts
+from services.notify.custom_templates.commands import TEST
 from services.notify.deliveries import NEWS
-from services.notify.directory import open_directory
-from services.notify.notices import NoticeClient
+from services.notify.directory_client import open_directory
+from services.notify.otp_client import CodeClient
+from services.notify.preferences.topics import DIGEST
+from services.notify.security_notice_client import NoticeClient
 from services.notify.sender.bulletins import Bulletins
 from services.notify.sender.channels import fallbacks, open_channels, warn_of_silence
-from services.notify.sender.contents import Codes, Contents, ForStaff, News, Notices, Trials
+from services.notify.sender.content_lookup import Codes, Contents, ForStaff, News, Notices, Trials
 from services.notify.sender.digests import Digests
-from services.notify.sender.hours import Night
-from services.notify.sender.looking import keep_looking
-from services.notify.sender.night import STAFF
-from services.notify.sender.receiving import Receiving
-from services.notify.sender.replies import Replies
-from services.notify.sender.sending import DeliverySender
+from services.notify.sender.night_hours import Night
+from services.notify.sender.quiet_hours import STAFF
+from services.notify.sender.receipt_listener import Receiving
 from services.notify.sender.settings import SenderSettings
-from services.notify.texts.commands import TEST
-from services.notify.texts.live import LiveTexts
+from services.notify.sender.sms_replies import Replies
+from services.notify.sender.smtp_health_check import keep_looking
+from services.notify.sender.worker import DeliverySender
 
 _CONNECTIONS = 3
 
@@ -51,7 +51,7 @@ def contents_of(database: Database, configuration: SenderSettings) -> dict[str, 
         DIGEST: Digests(directory, configuration.base_url, texts, night),
         "code": Codes(CodeClient(api), configuration.base_url),
         "notice": Notices(notices, configuration.base_url),
-        posts.KIND: Bulletins(database, configuration.base_url),
+        cross_posts.KIND: Bulletins(database, configuration.base_url),
     }
 
 

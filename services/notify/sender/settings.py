@@ -7,18 +7,18 @@ from typing import Annotated, Self
 from pydantic import AfterValidator, Field, SecretStr, model_validator
 
 from chassis.config.settings import TimeZone
-from services.notify.api import ApiSettings
+from services.notify.api_client import ApiSettings
 from services.notify.bounces.mailbox import BounceSettings
 from services.notify.channels.aliyun import AliyunSettings
+from services.notify.channels.chat_bots import RobotSettings
 from services.notify.channels.letter import LetterSettings
-from services.notify.channels.push import PushSettings
-from services.notify.channels.robots import RobotSettings
 from services.notify.channels.smpp import SmppSettings
 from services.notify.channels.tencent import TencentSettings
+from services.notify.channels.web_push import PushSettings
 from services.notify.channels.wechat import WechatSettings
 from services.notify.channels.weibo import WeiboSettings
-from services.notify.post_settings import PostSettings
-from services.notify.sender.hours import require_hours
+from services.notify.cross_post_settings import PostSettings
+from services.notify.sender.night_hours import require_hours
 from services.notify.settings import DEFAULT_ZONE
 
 NightHours = Annotated[str, AfterValidator(require_hours)]

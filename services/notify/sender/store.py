@@ -9,12 +9,12 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.notify.choices.topics import DIGESTS, ENDED_BY
 from services.notify.deliveries import is_over, settle_listed
 from services.notify.domain import SMS
-from services.notify.sender.choices import complete
+from services.notify.preferences.topics import DIGESTS, ENDED_BY
+from services.notify.rendering import CODE
 from services.notify.sender.claims import Claim, Outcome
-from services.notify.wording import CODE
+from services.notify.sender.enrichment import complete
 
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It
 # does not wait for one that waits for the end of quiet hours, because it may be urgent; for a letter that is to be

@@ -21,19 +21,19 @@ from contracts.events import (
     EncounterRatingChanged,
     RatingChanged,
 )
-from services.rating import defaults
+from services.rating import default_ratings
+from services.rating.after_rating import follow
 from services.rating.domain import RatedCase
-from services.rating.encounters import domain, store, waiting
-from services.rating.encounters.closings import named_opinion, save_closing
+from services.rating.encounters import domain, pending_ratings, store
+from services.rating.encounters.anonymous_commands import change_anonymous, rate_anonymously
+from services.rating.encounters.closed_cases import named_opinion, save_closing
+from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised, mark
 from services.rating.encounters.domain import Encounter
-from services.rating.encounters.marks import Origin, find_pressure, find_raised, mark
-from services.rating.encounters.rating_anonymously import change_anonymous, rate_anonymously
-from services.rating.encounters.said import Said, require_said
+from services.rating.encounters.rating_content import Said, require_said
 from services.rating.encounters.views import named_view
-from services.rating.following import follow
-from services.rating.opinion import Opinion
 from services.rating.pictures.commands import of_change, require_pictures
 from services.rating.pictures.views import pictures_view
+from services.rating.rating_record import Opinion
 from services.rating.rectifications.queries import answer_day
 from services.rating.transaction import Transaction
 
@@ -84,7 +84,7 @@ def rate_encounter(
     mark(tx, opinion, find_pressure(tx, opinion, origin))
     followed = follow(tx, opinion)
     if encounter.is_closing:
-        defaults.take_back(tx, encounter.case.number)
+        default_ratings.take_back(tx, encounter.case.number)
     given_now = named_view(encounter.case.number, encounter.sequence, said, tx.now)
     day = answer_day(tx, followed) if followed else None
     return given_now | pictures_view(encounter.rating, pictures) | {"answer_by": day.isoformat() if day else None}
@@ -135,7 +135,7 @@ def _save(tx: Transaction, encounter: Encounter, said: Said) -> None:
 def _claim(tx: Transaction, encounter: Encounter) -> None:
     """Mark a service encounter as rated, so that nobody can rate it again. Raise `CaseAlreadyRated` if it was rated
     before."""
-    if not encounter.is_closing and waiting.is_rated(tx, encounter.rating):
+    if not encounter.is_closing and pending_ratings.is_rated(tx, encounter.rating):
         raise CaseAlreadyRated(encounter.case.number)
     if not store.claim(tx.session, encounter, tx.now):
         raise CaseAlreadyRated(encounter.case.number)

@@ -15,7 +15,7 @@ from contracts.actors import Actor
 from contracts.encounters import CLOSING
 from contracts.errors import NotFound, NotPermitted
 from services.rating.domain import RatedCase
-from services.rating.encounters.reasons import COUNTER, HANDLING, ONLINE
+from services.rating.encounters.score_reasons import COUNTER, HANDLING, ONLINE
 
 CHANGEABLE: Final = timedelta(days=1)
 

@@ -10,9 +10,16 @@ from typing import Any, Final
 
 from chassis.util.pagination import decode, page, require_limit
 from contracts.errors import NotPermitted
-from services.rating import looks
+from services.rating import access_log
 from services.rating.domain import may_see
-from services.rating.encounters import anonymity, bursts, marks, of_department, store, waiting
+from services.rating.encounters import (
+    anonymous_store,
+    burst_detection,
+    coercion_flags,
+    department_queries,
+    pending_ratings,
+    store,
+)
 from services.rating.encounters.domain import encounters_in, is_changeable, rating_id
 from services.rating.encounters.views import anonymous_view, encounter_view, mark_view, named_view
 from services.rating.pictures.store import list_of_opinions
@@ -36,10 +43,10 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
     may_see_ratings = not shown["is_by_code"] and may_see(actor, shown["department"], shown["region"], applicant)
     named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
     if named and may_see_ratings:
-        looks.note_rating(tx, number, applicant, shown["department"], shown["region"])
+        access_log.note_rating(tx, number, applicant, shown["department"], shown["region"])
     encounters, may_know = encounters_in(shown), is_own or shown["is_by_code"]
     rated = store.list_rated(tx.session, number) if may_know else set()
-    anonymous = waiting.list_rated(tx, [each.rating for each in encounters], actor.subject) if may_know else {}
+    anonymous = pending_ratings.list_rated(tx, [each.rating for each in encounters], actor.subject) if may_know else {}
     # whoever may not see the ratings may not see their pictures either
     ids = [rating_id(number, encounter) for encounter in named] if may_see_ratings else []
     pictures, followed = list_of_opinions(tx.session, ids), rectifications.list_of_opinions(tx.session, ids)
@@ -73,11 +80,11 @@ def _followed_view(tx: Transaction, rectification: Any, *, is_own: bool) -> dict
 def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """Return one page of the anonymous ratings of the officer's department. They show the item, the hall or place, and
     the month."""
-    if not of_department.may_read(tx.actor):
+    if not department_queries.may_read(tx.actor):
         raise NotPermitted("list_anonymous_ratings")
     size, after = require_limit(limit), _place(cursor)
-    found = of_department.list_page(tx.session, tx.actor, after, size + 1)
-    names = anonymity.list_place_names(tx.session, {rating.place for rating in found if rating.place})
+    found = department_queries.list_page(tx.session, tx.actor, after, size + 1)
+    names = anonymous_store.list_place_names(tx.session, {rating.place for rating in found if rating.place})
     pictures = list_of_opinions(tx.session, [rating.id for rating in found])
     return page(
         found,
@@ -94,11 +101,11 @@ def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | Non
 def list_rating_marks(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List for auditors the ratings that may have been given under pressure. The first page also has the `bursts` about
     which they have to decide."""
-    bursts.require_auditor(tx, "list_rating_marks")
+    burst_detection.require_auditor(tx, "list_rating_marks")
     size, after = require_limit(limit), _place(cursor)
-    found = marks.list_marks(tx.session, after, size + 1)
+    found = coercion_flags.list_marks(tx.session, after, size + 1)
     listed = page(found, size, key=lambda mark: f"{mark.day} {mark.id}", view=mark_view)
-    return listed if cursor else listed | {"bursts": bursts.list_bursts(tx)}
+    return listed if cursor else listed | {"bursts": burst_detection.list_bursts(tx)}
 
 
 def _place(cursor: str | None) -> tuple[date, str]:

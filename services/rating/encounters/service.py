@@ -12,9 +12,9 @@ from chassis.runtime.timer import timer
 from chassis.util import clock
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.encounters import answers, bursts, commands, places, queries
-from services.rating.encounters.anonymity import apart_from_request
-from services.rating.encounters.marks import Origin
+from services.rating.encounters import anonymous_replies, burst_detection, commands, queries, venues
+from services.rating.encounters.anonymous_store import apart_from_request
+from services.rating.encounters.coercion_flags import Origin
 
 
 class EncounterEntrypoints(RatingBase):
@@ -28,28 +28,28 @@ class EncounterEntrypoints(RatingBase):
             return commands.rate_encounter(tx, shown, sequence, given, Origin(**origin or {}))
 
     change_rating = rpc_in_transaction(commands.change_rating)
-    get_anonymous_rating = rpc_in_transaction(answers.get_anonymous_rating)
+    get_anonymous_rating = rpc_in_transaction(anonymous_replies.get_anonymous_rating)
 
     @rpc
     def reply_to_answer(self, code: str, action: str) -> dict[str, Any]:
         # new ids for the events, because the ids of the request could connect the rating to its author
         with apart_from_request(), self.transaction() as tx:
-            return answers.reply(tx, code, action)
+            return anonymous_replies.reply(tx, code, action)
 
     list_anonymous_ratings = rpc_in_transaction(queries.list_anonymous_ratings)
     list_rating_marks = rpc_in_transaction(queries.list_rating_marks)
-    add_place = rpc_in_transaction(places.add_place)
-    remove_place = rpc_in_transaction(places.remove_place)
-    list_places = rpc_in_transaction(places.list_places)
-    get_place = rpc_in_transaction(places.get_place)
+    add_place = rpc_in_transaction(venues.add_place)
+    remove_place = rpc_in_transaction(venues.remove_place)
+    list_places = rpc_in_transaction(venues.list_places)
+    get_place = rpc_in_transaction(venues.get_place)
 
     @rpc
     def rate_visit(self, place: str, given: dict[str, Any], origin: dict[str, Any]) -> dict[str, Any]:
         with self.transaction() as tx:
-            return places.rate_visit(tx, place, given, Origin(**origin))
+            return venues.rate_visit(tx, place, given, Origin(**origin))
 
-    count_bursts = rpc_in_transaction(bursts.count_bursts)
-    check_burst = rpc_in_transaction(bursts.check_burst)
+    count_bursts = rpc_in_transaction(burst_detection.count_bursts)
+    check_burst = rpc_in_transaction(burst_detection.check_burst)
 
     @on_event("case.submitted", "case.corrected", "case.supplied", "case.delivered")
     def on_served(self, session: Session, envelope: Envelope) -> None:

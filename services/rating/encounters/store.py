@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from contracts.encounters import CLOSING
 from services.rating.encounters.domain import Encounter, rating_id
-from services.rating.encounters.said import Said
+from services.rating.encounters.rating_content import Said
 
 _MOST_DIGITS: Final = 10
 """The sequence of an entry in a case's history always has fewer digits than this."""

@@ -7,12 +7,12 @@ from datetime import datetime
 from typing import Any
 
 from services.rating.domain import SCORES
-from services.rating.encounters.anonymity import AnonymousRating
+from services.rating.encounters.anonymous_store import AnonymousRating
+from services.rating.encounters.coercion_flags import Mark
 from services.rating.encounters.domain import Encounter
-from services.rating.encounters.marks import Mark
-from services.rating.encounters.reasons import reasons_for
-from services.rating.encounters.said import Said
-from services.rating.matters.views import time_view
+from services.rating.encounters.rating_content import Said
+from services.rating.encounters.score_reasons import reasons_for
+from services.rating.tickets.views import time_view
 
 
 def named_view(number: str, encounter: int, said: Said, at: datetime) -> dict[str, Any]:

@@ -13,18 +13,18 @@ from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of, is_within
-from services.rating import looks
+from services.rating import access_log
 from services.rating.domain import is_name
-from services.rating.matters import queries as matters
-from services.rating.matters import staff
-from services.rating.matters import store as matter_store
-from services.rating.matters.domain import ASKER, MESSAGE, Entry, Matter, parties_of
-from services.rating.matters.views import entry_view
 from services.rating.messages import domain, store
-from services.rating.messages.identifying import find_identifying
+from services.rating.messages.pii_detection import find_identifying
 from services.rating.messages.views import BEGINNING, message_view, published_view
 from services.rating.pictures.queries import with_pictures
 from services.rating.pictures.store import list_pictures
+from services.rating.tickets import queries as matters
+from services.rating.tickets import staff_names
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import ASKER, MESSAGE, Entry, Matter, parties_of
+from services.rating.tickets.views import entry_view
 from services.rating.transaction import Transaction
 
 SILENCE: Final = "message-silence"
@@ -61,7 +61,7 @@ def described(tx: Transaction, message_id: str) -> dict[str, Any]:
     """Return a message with its history as the actor sees it. The caller must have checked that the actor may read
     it."""
     matter, message = require_matter(tx, message_id), store.load(tx.session, message_id)
-    looks.note_matter(tx, matter)
+    access_log.note_matter(tx, matter)
     entries = matter_store.list_entries(tx.session, matter.id)
     shown = message_view(matter, message, tx.actor) | {
         "actions": domain.actions_of(tx.actor, matter, message),
@@ -167,8 +167,8 @@ def list_work(
     argument `name` is the officer's own name, which is saved for their colleagues.
     """
     listed = _list_open(tx, shown, cursor, limit)
-    staff.save_name(tx, name)
-    names = staff.names_of(tx, listed["items"])
+    staff_names.save_name(tx, name)
+    names = staff_names.names_of(tx, listed["items"])
     known = store.load_all(tx.session, [matter.id for matter in listed["items"]])
     items = [
         message_view(matter, known[matter.id], tx.actor) | {"assigned_name": names.get(matter.handler or "")}
@@ -184,7 +184,7 @@ def list_department_messages(
     an entry in the access log, because the officer can read these texts. `list_work` returns the same list without
     texts."""
     listed = _list_open(tx, shown, cursor, limit)
-    names = staff.names_of(tx, listed["items"])
+    names = staff_names.names_of(tx, listed["items"])
     items = [
         view | {"assigned_name": names.get(matter.handler or "")}
         for view, matter in zip(_page(tx, listed)["items"], listed["items"], strict=True)
@@ -230,7 +230,7 @@ def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
     of its text. This takes one query."""
     matters_listed: list[Matter] = listed["items"]
     known = store.load_with_beginnings(tx.session, [matter.id for matter in matters_listed], BEGINNING)
-    looks.note_messages(tx, matters_listed)
+    access_log.note_messages(tx, matters_listed)
     items = [
         message_view(matter, known[matter.id][0], tx.actor) | {"beginning": known[matter.id][1]}
         for matter in matters_listed

@@ -12,15 +12,15 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.matters import commands as matters
-from services.rating.matters.domain import MESSAGE, OVERDUE
-from services.rating.messages import acting, naming, queries, writing
-from services.rating.messages.telling import tell_escalated
+from services.rating.messages import actions, name_review, queries, submission
+from services.rating.messages.events import tell_escalated
+from services.rating.tickets import commands as matters
+from services.rating.tickets.domain import MESSAGE, OVERDUE
 
 
 class MessageEntrypoints(RatingBase):
-    write_message = rpc_in_transaction(writing.write_message)
-    write_at_counter = rpc_in_transaction(writing.write_at_counter)
+    write_message = rpc_in_transaction(submission.write_message)
+    write_at_counter = rpc_in_transaction(submission.write_at_counter)
     list_message_standing = rpc_in_transaction(queries.list_standing)
     list_own_messages = rpc_in_transaction(queries.list_own_messages)
     list_answers = rpc_in_transaction(queries.list_answers)
@@ -34,21 +34,21 @@ class MessageEntrypoints(RatingBase):
     def get_message(self, message_id: str) -> dict[str, Any]:
         with self.transaction() as tx:
             shown = queries.get_message(tx, message_id)
-        return naming.with_names(self.transaction, shown)
+        return name_review.with_names(self.transaction, shown)
 
     @rpc
     def act_on_message(
         self, message_id: object, action: str, note: object = None, details: Mapping[str, Any] | None = None
     ) -> dict[str, Any]:
         if action == "publish":
-            naming.require_checked(self.transaction, message_id, details)
+            name_review.require_checked(self.transaction, message_id, details)
         with self.transaction() as tx:
-            shown = acting.act_on_message(tx, message_id, action, note, details)
-        return naming.with_names(self.transaction, shown)
+            shown = actions.act_on_message(tx, message_id, action, note, details)
+        return name_review.with_names(self.transaction, shown)
 
     @on_event("accounts.joined", at_once=True)
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
-        writing.join_writer(session, envelope)
+        submission.join_writer(session, envelope)
 
     @on_due(matters.limit_of(MESSAGE))
     def on_message_limit(self, session: Session, due: Due) -> None:
@@ -59,8 +59,8 @@ class MessageEntrypoints(RatingBase):
 
     @on_due(queries.SILENCE)
     def on_message_silence(self, session: Session, due: Due) -> None:
-        acting.close_silent(self.within(session), due)
+        actions.close_silent(self.within(session), due)
 
-    @on_due(acting.SEPARATED)
+    @on_due(actions.SEPARATED)
     def on_message_separated(self, session: Session, due: Due) -> None:
-        acting.restore_limit(self.within(session), due)
+        actions.restore_limit(self.within(session), due)

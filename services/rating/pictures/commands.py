@@ -19,9 +19,9 @@ from chassis.util import request_context
 from contracts.actors import SYSTEM_SUBJECT
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from contracts.files import MAX_BYTES, PICTURES
-from services.rating.matters.domain import Matter
-from services.rating.opinion import Opinion
 from services.rating.pictures import store
+from services.rating.rating_record import Opinion
+from services.rating.tickets.domain import Matter
 from services.rating.transaction import Transaction
 
 MOST: Final = 3

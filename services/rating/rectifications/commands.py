@@ -9,8 +9,10 @@ from typing import Any, Final
 
 from chassis.db.scheduled_events import Due
 from contracts.errors import ActionNotAllowed, NotFound
-from services.rating.matters import commands as matters
-from services.rating.matters.domain import (
+from services.rating.rectifications import counters, domain, events, store
+from services.rating.rectifications.domain import OUTCOMES, SILENCE
+from services.rating.tickets import commands as matters
+from services.rating.tickets.domain import (
     ASKED,
     ASKER,
     OVERDUE,
@@ -21,9 +23,7 @@ from services.rating.matters.domain import (
     require_step,
     require_text,
 )
-from services.rating.matters.leaving import require_at_work
-from services.rating.rectifications import counting, domain, store, telling
-from services.rating.rectifications.domain import OUTCOMES, SILENCE
+from services.rating.tickets.staff_departure import require_at_work
 from services.rating.transaction import Transaction
 
 LIMIT: Final = matters.limit_of(RECTIFICATION)
@@ -98,8 +98,8 @@ def take(tx: Transaction, matter: Matter, name: str, step: Step, text: str | Non
     """Save a step of a rectification after a bad rating, add the event about it, and count it for the public
     figures."""
     after = matters.take(tx, matter, name, step, role=tx.actor.role, text=text, **changes)
-    telling.tell(tx, after, name)
-    counting.count(tx, matter, after, name)
+    events.tell(tx, after, name)
+    counters.count(tx, matter, after, name)
     return after
 
 
@@ -115,4 +115,4 @@ def reach_limit(tx: Transaction, due: Due) -> None:
         return
     level = matter.due_stage - OVERDUE
     if 1 <= level <= len(tx.settings.escalations):
-        telling.escalate(tx, matter, level, tx.settings.escalations[level - 1].role)
+        events.escalate(tx, matter, level, tx.settings.escalations[level - 1].role)

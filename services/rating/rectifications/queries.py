@@ -8,16 +8,16 @@ from typing import Any
 
 from chassis.domain.working_days import add_days
 from contracts.errors import NotFound
+from services.rating import access_log
 from services.rating import domain as ratings
-from services.rating import looks
-from services.rating.matters import queries as matters
-from services.rating.matters import staff
-from services.rating.matters import store as matter_store
-from services.rating.matters.domain import ASKER, RECTIFICATION, Matter, parties_of
-from services.rating.matters.views import matter_view
 from services.rating.pictures.queries import with_pictures
 from services.rating.rectifications import domain, store
 from services.rating.rectifications.views import rater_view, staff_view, with_rating
+from services.rating.tickets import queries as matters
+from services.rating.tickets import staff_names
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import ASKER, RECTIFICATION, Matter, parties_of
+from services.rating.tickets.views import matter_view
 from services.rating.transaction import Transaction
 
 
@@ -28,8 +28,8 @@ def list_rectifications(
     is the officer's own name, which is saved for their colleagues."""
     page = matters.list_work(tx, RECTIFICATION, shown, cursor, limit, view=lambda matter: matter)
     listed: list[Matter] = page["items"]
-    staff.save_name(tx, name)
-    names = staff.names_of(tx, listed)
+    staff_names.save_name(tx, name)
+    names = staff_names.names_of(tx, listed)
     rated = store.list_rated(tx.session, [matter.id for matter in listed])
     items = [
         with_rating(matter_view(matter, tx.actor), rated[matter.id])
@@ -97,7 +97,7 @@ def _for_staff(tx: Transaction, matter: Matter) -> dict[str, Any]:
         matter.department, settings.reviewing_department, settings.second_reviewing_department
     )
     described = matters.described(tx, matter, domain.steps_for(reviewer))
-    looks.note_matter(tx, matter)
+    access_log.note_matter(tx, matter)
     return with_pictures(tx, staff_view(described, store.list_rated(tx.session, [matter.id])[matter.id]))
 
 

@@ -9,7 +9,7 @@ from chassis.db.scheduled_events import Due
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.rating.base import RatingBase, rpc_in_transaction
-from services.rating.rectifications import asking_again, commands, queries
+from services.rating.rectifications import anonymous_follow_up, commands, queries
 
 
 class RectificationEntrypoints(RatingBase):
@@ -33,6 +33,6 @@ class RectificationEntrypoints(RatingBase):
     def on_rectification_limit(self, session: Session, due: Due) -> None:
         commands.reach_limit(self.within(session), due)
 
-    @on_due(asking_again.ASK)
+    @on_due(anonymous_follow_up.ASK)
     def on_raters_asked(self, session: Session, due: Due) -> None:
-        asking_again.tell(self.within(session), due)
+        anonymous_follow_up.tell(self.within(session), due)

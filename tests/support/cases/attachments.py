@@ -18,9 +18,9 @@ from gateway.rpc.calls import Call
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases.application import Application
-from services.cases.attachments import beginning, commands, earlier, queries
-from services.cases.catalogue.files import shipped
+from services.cases.attachments import begin_upload, commands, queries, reusable_files
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents import queries as documents
 from services.cases.drafts import commands as drafts
 from services.cases.transaction import Transaction
@@ -50,13 +50,13 @@ OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civ
 OTHER_OFFICER = replace(OFFICER, subject="eve", department="market-regulation")
 
 ENTRYPOINTS: dict[str, Any] = {
-    "begin_attachment": beginning.begin_attachment,
+    "begin_attachment": begin_upload.begin_attachment,
     "save_checked": commands.save_checked,
     "delete_attachment": commands.delete_attachment,
     "get_upload": queries.get_upload,
     "get_attachment": queries.get_attachment,
     "list_documents": documents.list_documents,
-    "list_earlier_files": earlier.list_earlier_files,
+    "list_earlier_files": reusable_files.list_earlier_files,
     "take_unchecked": commands.take_unchecked,
     "take_unwanted": commands.take_unwanted,
     "forget_attachments": commands.forget_attachments,

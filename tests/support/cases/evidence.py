@@ -12,10 +12,10 @@ from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.evidence import applicant_decisions, consent, queries
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import consenting, deciding, queries
-from services.cases.evidence.case import LIMIT
+from services.cases.evidence.case_events import LIMIT
 from tests.transactions import ID_NUMBER, transaction
 
 CATALOGUE = shipped()
@@ -47,17 +47,17 @@ class Hall:
     def consent(self, number, document=DOCUMENT, actor=None, at=NOW, id_number=ID_NUMBER):
         with self.database.transaction() as session:
             tx = transaction(session, actor or self.citizen, at, CATALOGUE, id_number)
-            return consenting.consent(tx, number, document)
+            return consent.consent(tx, number, document)
 
     def consent_with_filing(self, number, id_number=ID_NUMBER, at=NOW):
         with self.database.transaction() as session:
-            consenting.consent_with_filing(
+            consent.consent_with_filing(
                 transaction(session, self.citizen, at, id_number=id_number), number, [DOCUMENT, DOCUMENT]
             )
 
     def decide(self, number, action, at=NOW):
         with self.database.transaction() as session:
-            return deciding.decide(transaction(session, self.citizen, at), number, DOCUMENT, action)
+            return applicant_decisions.decide(transaction(session, self.citizen, at), number, DOCUMENT, action)
 
     def answer(self, known, number, result="provided", actor=SOURCE, at=NOW, **more):
         said = {"number": number, "result": result} | more

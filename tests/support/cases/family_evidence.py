@@ -9,11 +9,11 @@ from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases import store as cases
 from services.cases.application import Application
+from services.cases.casework import deadline_timers
+from services.cases.evidence import applicant_decisions, consent, recheck
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import consenting, deciding, rechecking
 from services.cases.evidence import queries as evidence_queries
-from services.cases.handling import timing
-from services.cases.work.allowing import ANY_VERSION
+from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.shared_evidence import CATALOGUE, DOCUMENT, NOW, REGISTRATION, SAYS, SOURCE, Birth
 from tests.transactions import ID_NUMBER, opened, transaction
 
@@ -45,12 +45,12 @@ class Family(Birth):
     def ask(self, document=DOCUMENT, at=NOW):
         with self.database.transaction() as session:
             tx = transaction(session, self.citizen, at, CATALOGUE)
-            return consenting.consent(tx, self.case, document)["status"]
+            return consent.consent(tx, self.case, document)["status"]
 
     def say(self, act, document=DOCUMENT, at=NOW, reason=None):
         with self.database.transaction() as session:
             tx = transaction(session, self.citizen, at, CATALOGUE)
-            return deciding.decide(tx, self.case, document, act, reason)["status"]
+            return applicant_decisions.decide(tx, self.case, document, act, reason)["status"]
 
     def reply(self, result="provided", fields=None, document=DOCUMENT, at=NOW, source=SOURCE, **more):
         known = next(each["id"] for each in self.shown() if each["document"] == document)
@@ -94,10 +94,13 @@ class Family(Birth):
 
     def pass_clock(self, at):
         def pass_time(session, due):
-            timing.pass_time(transaction(session, now=at, catalogue=CATALOGUE), due)
+            deadline_timers.pass_time(transaction(session, now=at, catalogue=CATALOGUE), due)
 
-        while scheduled_events.run_due(self.database, "cases", timing.CLOCK, pass_time, at) == scheduled_events.BATCH:
+        while (
+            scheduled_events.run_due(self.database, "cases", deadline_timers.CLOCK, pass_time, at)
+            == scheduled_events.BATCH
+        ):
             pass
 
     def recheck(self):
-        rechecking.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))
+        recheck.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))

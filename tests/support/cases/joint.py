@@ -10,10 +10,10 @@ from contracts.actors import Actor
 from services.cases import commands
 from services.cases.application import Application
 from services.cases.attachments import commands as attachments
-from services.cases.attachments.beginning import begin_attachment
-from services.cases.catalogue.files import shipped
+from services.cases.attachments.begin_upload import begin_attachment
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing
 from services.cases.joint import queries as joint_queries
 from tests.transactions import transaction
 
@@ -41,7 +41,7 @@ class Birth:
     def file(self, key=None, actor=None, account=None, **answers):
         form = dict(self.catalogue.get("birth").description["example"]) | answers
         form = {name: value for name, value in form.items() if value is not None}
-        wanted = filing.prepare(self.catalogue, actor or self.citizen, Application("birth", form, key))
+        wanted = application_checks.prepare(self.catalogue, actor or self.citizen, Application("birth", form, key))
         with self.database.transaction() as session:
             tx = transaction(session, catalogue=self.catalogue, now=NOW, account=account)
             filed = joint_commands.submit_joint_case(tx, wanted)

@@ -19,15 +19,15 @@ from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
 from onehall.local.fakes.population_registry import CLIENT_ID, Register, make_server
 from services.cases import commands as case_commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
-from services.cases.catalogue.kinds import kind_of
+from services.cases.catalogue.registry_kinds import kind_of
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.evidence import applicant_decisions, consent, queries
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import consenting, deciding, queries
 from services.cases.evidence import store as evidence_store
-from services.cases.evidence.releasing import release_uncovered
-from services.cases.registries.asking import RegistryAsker
-from services.cases.registries.delivering import deliver
-from services.cases.sources import agreeing
+from services.cases.evidence.uncovered_requests import release_uncovered
+from services.cases.registries.answer_delivery import deliver
+from services.cases.registries.worker import RegistryAsker
+from services.cases.sources import agreement_commands
 from services.cases.sources import commands as sources
 from services.cases.sources.agreements import Terms
 from services.cases.sources.tables import registry_questions
@@ -42,7 +42,7 @@ OFFICER = Actor(subject="olive", client="web", roles=("officer",), department="c
 PROGRAM = Actor(subject="org-h", client="org-h", organisation=HOSPITAL, scopes=(ANSWER_SCOPE,))
 KIND, ITEM = "birth-medical-certificate", "birth-registration"
 MOTHER = BIRTHS["Z510000001"]["mother_id_number"]
-KNOWN = agreeing.known_in(CATALOGUE)
+KNOWN = agreement_commands.known_in(CATALOGUE)
 SEAL = SEALS.questions
 HOUR = timedelta(hours=1)
 
@@ -75,11 +75,11 @@ class Hall:
     def agree(self, fields=None, reference="R 1", hours=10_000):
         terms = Terms({KIND: fields}, (ITEM,), self.now, self.now + hours * HOUR)
         with self.database.transaction() as session:
-            agreeing.add_agreement(session, KNOWN, HOSPITAL, reference, terms, self.now)
+            agreement_commands.add_agreement(session, KNOWN, HOSPITAL, reference, terms, self.now)
 
     def end(self):
         with self.database.transaction() as session:
-            agreeing.end_agreement(session, HOSPITAL, "R 1", self.now)
+            agreement_commands.end_agreement(session, HOSPITAL, "R 1", self.now)
 
     def file(self, number="Z510000001", consents=None, **answers):
         form = EXAMPLE | {"birth_certificate_number": number} | answers
@@ -90,7 +90,7 @@ class Hall:
 
     def consent(self, case):
         with self.database.transaction() as session:
-            return consenting.consent(
+            return consent.consent(
                 transaction(session, self.citizen, id_number=self.id_number, now=self.now), case, DOCUMENT
             )["id"]
 
@@ -99,7 +99,9 @@ class Hall:
 
     def decide(self, case, action, reason=None):
         with self.database.transaction() as session:
-            return deciding.decide(transaction(session, self.citizen, self.now), case, DOCUMENT, action, reason)
+            return applicant_decisions.decide(
+                transaction(session, self.citizen, self.now), case, DOCUMENT, action, reason
+            )
 
     def answer(self, known, case, actor, fields):
         said = {"number": case, "result": "provided", "fields": fields}

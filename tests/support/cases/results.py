@@ -11,11 +11,11 @@ from sqlalchemy import text
 from contracts.actors import Actor
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
 from services.cases.results import commands as commands_of_results
 from services.cases.results import queries, store
-from services.cases.results.limits import ResultKeys
+from services.cases.results.rate_limits import ResultKeys
 from tests.seals import KEY, RESULTS
 from tests.transactions import transaction
 

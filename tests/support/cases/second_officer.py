@@ -10,7 +10,7 @@ from services.cases import commands, queries
 from services.cases.application import Application
 from services.cases.results import commands as results
 from services.cases.results import queries as result_queries
-from services.cases.results.limits import ResultKeys
+from services.cases.results.rate_limits import ResultKeys
 from tests.seals import KEY
 from tests.transactions import SHIPPED, transaction
 

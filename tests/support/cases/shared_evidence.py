@@ -13,15 +13,15 @@ from contracts.actors import Actor
 from contracts.evidence import ANSWER_SCOPE
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.catalogue.files import read_folder
 from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import read_folder
+from services.cases.evidence import applicant_decisions, consent, joint_sharing, queries
 from services.cases.evidence import commands as evidence
-from services.cases.evidence import consenting, deciding, queries, sharing
-from services.cases.evidence.case import LEFT, LIMIT
+from services.cases.evidence.case_events import LEFT, LIMIT
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
-from services.cases.joint import filing
 from services.cases.joint_parts import store as joint_cases
-from services.cases.sources import agreeing
+from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
 from tests.transactions import ID_NUMBER, transaction
 
@@ -74,7 +74,9 @@ class Birth:
         test."""
         terms, reference = Terms({PAPER: fields}, items, NOW, NOW + timedelta(days=90_000)), str(uuid.uuid4())
         with self.database.transaction() as session:
-            agreeing.add_agreement(session, agreeing.known_in(CATALOGUE), HOSPITAL, reference, terms, NOW)
+            agreement_commands.add_agreement(
+                session, agreement_commands.known_in(CATALOGUE), HOSPITAL, reference, terms, NOW
+            )
         self.agreements.append(reference)
         return reference
 
@@ -82,12 +84,14 @@ class Birth:
         """End these agreements, or all of them."""
         with self.database.transaction() as session:
             for reference in references or list(self.agreements):
-                agreeing.end_agreement(session, HOSPITAL, reference, NOW)
+                agreement_commands.end_agreement(session, HOSPITAL, reference, NOW)
                 self.agreements.remove(reference)
 
     def file(self, consents=(DOCUMENT,), id_number=ID_NUMBER, **answers):
         form = CATALOGUE.get("birth").description["example"] | answers
-        wanted = filing.prepare(CATALOGUE, self.citizen, Application("birth", form, consents=list(consents)))
+        wanted = application_checks.prepare(
+            CATALOGUE, self.citizen, Application("birth", form, consents=list(consents))
+        )
         with self.database.transaction() as session:
             whole = joint_commands.submit_joint_case(
                 transaction(session, now=NOW, catalogue=CATALOGUE, id_number=id_number), wanted
@@ -128,12 +132,12 @@ class Birth:
     def unsettled(self, *there):
         with self.database.transaction() as session:
             parts = joint_cases.load_parts(session, self.number)
-            left = sharing.list_unsettled(transaction(session, catalogue=CATALOGUE), self.number, parts, there)
+            left = joint_sharing.list_unsettled(transaction(session, catalogue=CATALOGUE), self.number, parts, there)
         return [each["document"] for each in left]
 
     def unseen(self):
         with self.database.transaction() as session:
-            return sharing.list_unseen(transaction(session, catalogue=CATALOGUE), self.number)
+            return joint_sharing.list_unseen(transaction(session, catalogue=CATALOGUE), self.number)
 
     def looked_at(self):
         """Return how often the applicant was asked to check evidence that has arrived."""
@@ -153,12 +157,12 @@ class Birth:
     def consent(self, item, actor=None):
         with self.database.transaction() as session:
             tx = transaction(session, actor or self.citizen, NOW, CATALOGUE)
-            consenting.consent(tx, self.numbers()[item], DOCUMENT)
+            consent.consent(tx, self.numbers()[item], DOCUMENT)
 
     def decide(self, item, action, actor=None):
         with self.database.transaction() as session:
             tx = transaction(session, actor or self.citizen, NOW, CATALOGUE)
-            deciding.decide(tx, self.numbers()[item], DOCUMENT, action)
+            applicant_decisions.decide(tx, self.numbers()[item], DOCUMENT, action)
 
     def act(self, item, *actions, actor=None, at=NOW):
         for action in actions:
@@ -168,7 +172,7 @@ class Birth:
 
     def pass_time(self, at=NOW):
         def ask_for_next(session, due):
-            sharing.ask_for_next(transaction(session, catalogue=CATALOGUE, now=at), due)
+            joint_sharing.ask_for_next(transaction(session, catalogue=CATALOGUE, now=at), due)
 
         def pass_limit(session, due):
             evidence.pass_limit(transaction(session, now=at), due)

@@ -13,9 +13,9 @@ from contracts.actors import Actor
 from services.cases import commands
 from services.cases import store as case_store
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
 from services.cases.catalogue.model import ServiceItem
-from services.cases.statistics import queries, store
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.reports.statistics import queries, store
 from tests.transactions import transaction
 
 CATALOGUE = shipped()

@@ -13,10 +13,10 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import Actor
 from services.cases import commands, queries
 from services.cases.application import Application
-from services.cases.catalogue.files import shipped
+from services.cases.casework import deadline_timers
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
-from services.cases.handling import timing
-from services.cases.work.clock import RULES
+from services.cases.workflow.deadlines import RULES
 from tests.transactions import transaction
 
 CATALOGUE = shipped()
@@ -66,15 +66,15 @@ class Work:
 
     def pass_time(self, now):
         def handle(session, due):
-            timing.pass_time(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE, rules=RULES), due)
+            deadline_timers.pass_time(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE, rules=RULES), due)
 
-        return scheduled_events.run_due(self.database, "cases", timing.CLOCK, handle, now)
+        return scheduled_events.run_due(self.database, "cases", deadline_timers.CLOCK, handle, now)
 
     def next_at(self, number):
         with self.database.transaction() as session:
             return session.execute(
                 text("SELECT due_at FROM schedule WHERE name = :name AND key = :key"),
-                {"name": timing.CLOCK, "key": number},
+                {"name": deadline_timers.CLOCK, "key": number},
             ).scalar_one_or_none()
 
     def history(self, number):
@@ -94,4 +94,4 @@ class Work:
 def nothing_due(cases_database):
     """Remove the scheduled events of all cases, so that only those of the test run."""
     with cases_database.transaction() as session:
-        session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": timing.CLOCK})
+        session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": deadline_timers.CLOCK})

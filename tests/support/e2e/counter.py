@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 from playwright.sync_api import expect
 
-from services.cases.catalogue.files import shipped
+from services.cases.catalogue.yaml_loader import shipped
 from services.identity.demo import PARTICULARS
 from tests.support.e2e.pages import follow, open_signed_in, visiting, words_of
 from tests.unit.files import picture

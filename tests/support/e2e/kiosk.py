@@ -13,7 +13,7 @@ import pytest
 from chassis.db.database import Database
 from cli.demo.stories import PASSWORD
 from contracts.actors import Actor
-from services.identity import registering
+from services.identity import account_creation
 from services.identity.accounts.domain import Account
 from services.identity.identifiers import store as identifiers
 from services.identity.identifiers.domain import Particulars
@@ -39,7 +39,7 @@ def person(platform: Any) -> Iterator[Person]:
     call = Call(Actor("", ""), datetime.now(UTC), here, lambda: keys, database, lambda do, *given: do(*given))
     id_number = new_id_number(date(1891, 1, 1) + timedelta(days=secrets.randbelow(365)))
     new = Person(f"kiosk-{secrets.token_hex(6)}", f"+86137{secrets.randbelow(10**8):08}", id_number)
-    account = registering.register_account(call, Account("", new.username, "陈晓明"), Particulars(), PASSWORD)
+    account = account_creation.register_account(call, Account("", new.username, "陈晓明"), Particulars(), PASSWORD)
     with call.transaction() as tx:
         own = Particulars(id_number=new.id_number, phone=new.phone)
         identifiers.save(tx.session, keys.vault, account.subject, own, tx.now)

@@ -9,8 +9,8 @@ from typing import Any
 
 from sqlalchemy import text
 
+from services.identity.account_recovery import dispute_change
 from services.identity.mandates import commands as mandates
-from services.identity.recovery import refusing
 from services.identity.security_notices.commands import note_change
 from tests.integration.identity_driver import Driver
 from tests.processes import SLOW, wait_until
@@ -31,7 +31,7 @@ def while_refused(d: Driver, act: Callable[[], Any]) -> Any:
     notice = within(d, note_change, d.account.subject, "new-device")
     with ThreadPoolExecutor(1) as pool:
         with d.database.transaction() as session:
-            refusing.refuse_own(d.tx(session), d.session or "", notice)
+            dispute_change.refuse_own(d.tx(session), d.session or "", notice)
             acting = pool.submit(act)
             wait_until("it waits", lambda: session.execute(WAITS_FOR_ME).scalar_one())
         return acting.result(SLOW)

@@ -12,15 +12,15 @@ from sqlalchemy import text
 
 from contracts.actors import Actor
 from services.identity import store as identity_store
-from services.identity.factors import enrolment
+from services.identity.auth_factors import enrolment
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.signing_in import arrivals, by_upstream, upstream_accounts
-from services.identity.signing_in.browser import Browser
-from services.identity.upstreams import answers, buttons, commands, store
-from services.identity.upstreams.answers import Answer
+from services.identity.login import by_upstream, pending_upstream_logins, upstream_accounts
+from services.identity.login.browser_session import Browser
+from services.identity.upstreams import commands, encrypted_response, login_buttons, store
 from services.identity.upstreams.base import Person
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.providers.registry import KINDS
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import Driver
 
@@ -42,7 +42,9 @@ class Upstream:
 
     def answer(self, person: Person, **about: Any) -> str:
         said = {"answered_at": self.driver.now, "begun_at": self.driver.now - timedelta(minutes=1)} | about
-        return answers.close(self.driver.keys.seal(answers.PURPOSE), Answer(self.name, person, **said))
+        return encrypted_response.close(
+            self.driver.keys.seal(encrypted_response.PURPOSE), Answer(self.name, person, **said)
+        )
 
     def come_back(self, person: Person, *, is_expected: bool = True, needs_fresh: bool = False, **about: Any) -> Any:
         return self.bring(self.answer(person, **about), is_expected=is_expected, needs_fresh=needs_fresh)
@@ -58,7 +60,7 @@ class Upstream:
 
     def page(self, arrival: str) -> dict[str, Any]:
         with self.driver.database.transaction() as session:
-            return arrivals.get_arrival(self.driver.tx(session), arrival)
+            return pending_upstream_logins.get_arrival(self.driver.tx(session), arrival)
 
     def go_on(self, arrival: str) -> Any:
         with self.driver.database.transaction() as session:
@@ -88,11 +90,11 @@ def upstream(driver):
         tx = driver.tx(session)
         commands.add_upstream(tx, KINDS["openid"], name, LABEL, SETTINGS)
         commands.set_open(tx, name, is_open=True)
-        buttons.read(session)
+        login_buttons.read(session)
     yield Upstream(driver, name)
     with driver.database.transaction() as session:
         commands.remove_upstream(driver.tx(session), name)
-        buttons.read(session)
+        login_buttons.read(session)
 
 
 def with_number(driver, **fields):

@@ -16,7 +16,7 @@ from chassis.observability.http_server import serve
 from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from gateway.rpc.calls import Call, result_of
 from gateway.rpc.http_fallback import Direct
-from services.identity.notices.questions import Questions
+from services.identity.notices.gateway_requests import Questions
 from services.identity.notices.settings import NoticeSettings
 from tests.integration.identity_driver import BASE, COOKIE_KEY
 from tests.json_server import JsonServer

@@ -19,14 +19,14 @@ from services.identity import demo_logins as demo
 from services.identity import metrics
 from services.identity import store as identity_store
 from services.identity.accounts.roles import Post
-from services.identity.notices.offices import follow
-from services.identity.sealing import hash_secret
+from services.identity.encryption import hash_secret
+from services.identity.notices.staff_sync import follow
 from services.identity.sessions import store as sessions
-from services.identity.staff import office_store, offices
-from services.identity.staff.office_rules import Rules
-from services.identity.upstreams import buttons, commands, store
+from services.identity.staff import role_mapping_store, role_sync
+from services.identity.staff.role_mapping_rules import Rules
+from services.identity.upstreams import commands, login_buttons, store
 from services.identity.upstreams.base import Person
-from services.identity.upstreams.kinds.known import KINDS
+from services.identity.upstreams.providers.registry import KINDS
 from tests.integration.identity_driver import Driver
 from tests.support.identity.external_login import LABEL, Upstream
 
@@ -51,7 +51,7 @@ class Office(Upstream):
 
     def save(self, rules: Rules = RULES, *, has_list: bool = True) -> None:
         with self.driver.database.transaction() as session:
-            offices.save_rules(self.driver.tx(session, SYSTEM), self.name, rules, has_list=has_list)
+            role_sync.save_rules(self.driver.tx(session, SYSTEM), self.name, rules, has_list=has_list)
 
     def hire(self, *departments: int, roles: tuple[str, ...] = (), **about: Any) -> Any:
         """Let somebody work there who has signed in here. Return their account, and the secret of their session."""
@@ -67,7 +67,7 @@ class Office(Upstream):
         """Ask the office as the process does. Return the outcome."""
         before = self._outcomes()
         with self.driver.database.transaction() as session:
-            office = office_store.get(session, self.name)
+            office = role_mapping_store.get(session, self.name)
         asyncio.run(follow(self.calls, [office]))
         (outcome,) = [name for name, count in self._outcomes().items() if count != before.get(name, 0)]
         return outcome
@@ -118,11 +118,11 @@ def office(driver: Driver) -> Iterator[Office]:
     with driver.database.transaction() as session:
         commands.add_upstream(driver.tx(session), KINDS["wecom"], found.name, LABEL, settings)
         commands.set_open(driver.tx(session), found.name, is_open=True)
-        buttons.read(session)
+        login_buttons.read(session)
     found.save()
     yield found
     server.shutdown()
     server.server_close()
     with driver.database.transaction() as session:
         commands.remove_upstream(driver.tx(session), found.name)
-        buttons.read(session)
+        login_buttons.read(session)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.actors import Actor
-from services.identity.codes import queries as code_queries
-from services.identity.factors import recovery_codes, store
-from services.identity.signing_in import by_code, second_step
-from services.identity.signing_in.browser import Browser
+from services.identity.auth_factors import recovery_codes, store
+from services.identity.login import by_otp, two_factor
+from services.identity.login.browser_session import Browser
+from services.identity.otp import queries as code_queries
 from tests.support.identity.citizens import Citizen
 
 NOTIFY = Actor("notify", "notify", scopes=("codes",))
@@ -25,7 +25,7 @@ class Phone:
         d = self.driver
         with d.database.transaction() as session:
             name = self.citizen.own.phone if said is None else said
-            return by_code.begin(d.tx(session), name, "en", device)
+            return by_otp.begin(d.tx(session), name, "en", device)
 
     def read(self, challenge: str) -> dict[str, Any]:
         """Return the code that the phone has received for a sign-in, or nothing if none was sent."""
@@ -35,7 +35,7 @@ class Phone:
 
     def prove(self, challenge: str, code: str) -> str:
         d = self.driver
-        return str(by_code.prove(d.as_call(), challenge, code, Browser("web"))["pending"])
+        return str(by_otp.prove(d.as_call(), challenge, code, Browser("web"))["pending"])
 
     def proved(self) -> str:
         """Begin to sign in with the phone number, and enter the right code. Return the secret of the sign-in, which
@@ -46,11 +46,11 @@ class Phone:
 
     def answer(self, pending: str, kind: str, given: str) -> dict[str, Any]:
         d = self.driver
-        return second_step.answer(d.as_call(), pending, kind, given)
+        return two_factor.answer(d.as_call(), pending, kind, given)
 
     def kinds(self, pending: str) -> list[str]:
         with self.driver.database.transaction() as session:
-            return list(second_step.get_pending(self.driver.tx(session), pending)["kinds"])
+            return list(two_factor.get_pending(self.driver.tx(session), pending)["kinds"])
 
     def sign_in(self) -> None:
         self.driver.session = self.answer(self.proved(), "known", self.number[-6:])["session"]

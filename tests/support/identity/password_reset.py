@@ -11,20 +11,20 @@ from sqlalchemy import select, text
 from chassis.db import scheduled_events
 from contracts.actors import Actor
 from contracts.errors import NotFound, SignInRefused
-from services.identity.codes import queries as code_queries
-from services.identity.codes.tables import one_time_codes
-from services.identity.factors import enrolment
-from services.identity.factors import store as factor_store
-from services.identity.factors.domain import SEALED_FOR
+from services.identity.account_recovery import dispute_change, ownership_proof, password_reset, waiting_period
+from services.identity.auth_factors import enrolment
+from services.identity.auth_factors import store as factor_store
+from services.identity.auth_factors.domain import SEALED_FOR
+from services.identity.encryption import Seal
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from services.identity.limits.devices import KNOWN_DEVICES
-from services.identity.recovery import attempts, finishing, refusing, waiting
-from services.identity.sealing import Seal
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.otp import queries as code_queries
+from services.identity.otp.tables import one_time_codes
+from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
 from services.identity.security_notices import commands as notice_commands
 from services.identity.security_notices.queries import get_security_notices
-from services.identity.signing_in import by_password
-from services.identity.signing_in.browser import Browser
 from tests.id_numbers import new_id_number
 from tests.integration.identity_driver import COOKIE_KEY, mail_of
 
@@ -53,7 +53,7 @@ class Owner:
     def begin(self, said: str | None = None, way: str = "mail", device: str | None = None) -> str:
         with self.driver.database.transaction() as session:
             name = self.account.username if said is None else said
-            return attempts.begin(self.driver.tx(session), name, way, "en", device)
+            return ownership_proof.begin(self.driver.tx(session), name, way, "en", device)
 
     def code(self, kind: str) -> str | None:
         """Return the latest code that waits to be sent to this person."""
@@ -65,7 +65,7 @@ class Owner:
         return str(found[challenge]["code"]) if challenge in found else None
 
     def prove(self, secret: str, code: str | None) -> dict[str, Any]:
-        return attempts.prove(self.driver.as_call(), secret, code or "")
+        return ownership_proof.prove(self.driver.as_call(), secret, code or "")
 
     def begun(self, way: str = "mail") -> str:
         """Begin to recover the account, and enter the right code from a mail or text message. Return the secret of the
@@ -76,22 +76,24 @@ class Owner:
         return secret
 
     def further(self, secret: str, kind: str, given: str) -> dict[str, Any]:
-        return attempts.prove_further(self.driver.as_call(), secret, kind, given)
+        return ownership_proof.prove_further(self.driver.as_call(), secret, kind, given)
 
     def prove_phone(self, secret: str) -> dict[str, Any]:
         with self.driver.database.transaction() as session:
-            attempts.send_other(self.driver.tx(session), secret)
+            ownership_proof.send_other(self.driver.tx(session), secret)
         return self.further(secret, "sms", self.code("sms") or "")
 
     def wait(self, secret: str) -> dict[str, Any]:
         with self.driver.database.transaction() as session:
-            return attempts.wait(self.driver.tx(session), secret)
+            return ownership_proof.wait(self.driver.tx(session), secret)
 
     def run_due(self) -> int:
         def handler(session: Any, due: Any) -> None:
-            waiting.on_ready(self.driver.tx(session), due)
+            waiting_period.on_ready(self.driver.tx(session), due)
 
-        return scheduled_events.run_due(self.driver.database, "identity", waiting.READY, handler, self.driver.now)
+        return scheduled_events.run_due(
+            self.driver.database, "identity", waiting_period.READY, handler, self.driver.now
+        )
 
     def told(self) -> list[dict[str, Any]]:
         """Return the notices about the security of the account that this person gets, in their order."""
@@ -112,17 +114,17 @@ class Owner:
         return str(next(each["code"] for each in reversed(self.told()) if each["change"] == change))
 
     def finish(self, code: str, password: str = NEW) -> str:
-        return finishing.finish_link(self.driver.as_call(), code, password, None)
+        return password_reset.finish_link(self.driver.as_call(), code, password, None)
 
     def finish_at_once(self, secret: str, password: str = NEW) -> str:
-        return finishing.finish_attempt(self.driver.as_call(), secret, password, None)
+        return password_reset.finish_attempt(self.driver.as_call(), secret, password, None)
 
     def refuse(self, change: str) -> dict[str, Any]:
-        return refusing.refuse(self.driver.as_call(), self.code_of(change))
+        return dispute_change.refuse(self.driver.as_call(), self.code_of(change))
 
     def refuse_code(self, code: str) -> bool:
         try:
-            refusing.refuse(self.driver.as_call(), code)
+            dispute_change.refuse(self.driver.as_call(), code)
         except NotFound:
             return False
         return True

@@ -6,10 +6,10 @@ import pyotp
 from sqlalchemy import select
 
 from contracts.actors import Actor
-from services.identity.codes.queries import get_codes
-from services.identity.codes.tables import one_time_codes as codes
-from services.identity.factors import enrolment
-from services.identity.signing_in import second_step
+from services.identity.auth_factors import enrolment
+from services.identity.login import two_factor
+from services.identity.otp.queries import get_codes
+from services.identity.otp.tables import one_time_codes as codes
 
 
 class Owner:
@@ -46,7 +46,7 @@ class Owner:
 
     def answer(self, pending, kind, given):
         d = self.driver
-        return second_step.answer(d.as_call(), pending, kind, given)
+        return two_factor.answer(d.as_call(), pending, kind, given)
 
     def sign_in(self):
         self.driver.session = self.answer(self.begin(), "totp", self.code)["session"]

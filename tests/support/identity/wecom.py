@@ -16,7 +16,7 @@ from onehall.local.fakes.external_logins import Answered, Asked
 from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import SignIn
-from services.identity.upstreams.kinds.wecom import Wecom, WecomOptions
+from services.identity.upstreams.providers.wecom import Wecom, WecomOptions
 from tests.logins import transport_of
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)

@@ -9,8 +9,8 @@ import pytest
 
 from chassis.db import scheduled_events
 from contracts.actors import Actor
-from services.notify.bulletins import commands, content, files, queries
-from services.notify.bulletins.public import Wanted
+from services.notify.bulletins import commands, files, queries, validation
+from services.notify.bulletins.public_search import Wanted
 
 NOW = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 NAMES = {"elderly-card": {"en": "Elderly concession card", "zh-Hans": "老年人优待证"}}
@@ -36,7 +36,7 @@ class Office:
     def write(self, bulletin=None, revision=0, actor=None, **changed):
         bulletin = bulletin or str(uuid.uuid4())
         with self.database.transaction() as session:
-            said = content.read(fields(**changed), NOW)
+            said = validation.read(fields(**changed), NOW)
             commands.save(session, actor or self.author, bulletin, revision, said)
         return bulletin
 

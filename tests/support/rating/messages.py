@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from chassis.db import scheduled_events
 from contracts.actors import Actor
-from services.rating.matters import commands as matters
-from services.rating.messages import acting, queries, writing
-from services.rating.messages.telling import tell_escalated
+from services.rating.messages import actions, queries, submission
+from services.rating.messages.events import tell_escalated
+from services.rating.tickets import commands as matters
 from tests.rating_transactions import rating_transaction
 
 MONDAY = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -39,10 +39,10 @@ class Hall:
         writer = writer or Actor(str(uuid.uuid4()), "web")
         message = {"kind": "question", "text": "Where is the park?"} | message
         found = {"department": self.parks, "region": "511602"} if competent else None
-        return writer, self.call(writer, writing.write_message, message, found, case, key)
+        return writer, self.call(writer, submission.write_message, message, found, case, key)
 
     def act(self, actor, message, action, note=None, **details):
-        return self.call(actor, acting.act_on_message, message["id"], action, note, details)
+        return self.call(actor, actions.act_on_message, message["id"], action, note, details)
 
     def see(self, actor, message):
         return self.call(actor, queries.get_message, message["id"])
@@ -66,13 +66,13 @@ class Hall:
                 tell_escalated(tx, matter)
 
         def be_silent(session, due):
-            acting.close_silent(rating_transaction(session, now=self.now), due)
+            actions.close_silent(rating_transaction(session, now=self.now), due)
 
         def separate(session, due):
-            acting.restore_limit(rating_transaction(session, now=self.now), due)
+            actions.restore_limit(rating_transaction(session, now=self.now), due)
 
-        scheduled_events.run_due(self.database, "rating", acting.SEPARATED, separate, self.now)
+        scheduled_events.run_due(self.database, "rating", actions.SEPARATED, separate, self.now)
         for _ in range(days):
             self.now += DAY
             scheduled_events.run_due(self.database, "rating", "message-limit", reach, self.now)
-            scheduled_events.run_due(self.database, "rating", acting.SILENCE, be_silent, self.now)
+            scheduled_events.run_due(self.database, "rating", actions.SILENCE, be_silent, self.now)

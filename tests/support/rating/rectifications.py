@@ -12,10 +12,10 @@ from chassis.db import scheduled_events
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from contracts.actors import SYSTEM, Actor
 from contracts.envelope import Envelope
-from services.rating import following
-from services.rating.figures import counting
-from services.rating.opinion import Opinion
+from services.rating import after_rating
+from services.rating.rating_record import Opinion
 from services.rating.rectifications import commands, queries, store
+from services.rating.statistics import counters
 from tests.nights import COUNTED
 from tests.rating_transactions import rating_transaction
 
@@ -57,7 +57,7 @@ class Office:
     def rate(self, opinion, before=None):
         """Save a rating, or change the rating `before` to a new one. Return the latest rectification that follows from
         it."""
-        self.within(self.citizen, lambda tx: following.follow(tx, opinion, before))
+        self.within(self.citizen, lambda tx: after_rating.follow(tx, opinion, before))
         return self.within(self.citizen, lambda tx: store.find_of_opinion(tx.session, opinion.id))
 
     def act(self, actor, rectification, action, note="A text.", decision=None):
@@ -96,7 +96,7 @@ class Office:
         with self.database.transaction() as session:
             query = text(f"SELECT * FROM {COUNTED} WHERE department = :department")  # noqa: S608
             rows = session.execute(query, {"department": self.rated}).mappings().all()
-        counts = {fact: sum(row[fact] for row in rows) for fact in counting.STEPS}
+        counts = {fact: sum(row[fact] for row in rows) for fact in counters.STEPS}
         return {fact: count for fact, count in counts.items() if count}
 
     def told(self, place, value):

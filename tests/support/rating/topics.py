@@ -6,9 +6,9 @@ import uuid
 from datetime import date, timedelta
 
 from contracts.actors import Actor
-from services.rating.messages import writing
-from services.rating.saying import queries, store
-from services.rating.saying.grouping import FEWEST, group
+from services.rating.messages import submission
+from services.rating.topics import queries, store
+from services.rating.topics.grouping import FEWEST, group
 from tests.encounters import MORNING, Case
 from tests.rating_transactions import rating_transaction
 
@@ -38,7 +38,7 @@ class Office:
     def write(self, words, kind="complaint", region="511602"):
         writer, found = Actor(str(uuid.uuid4()), "web"), {"department": self.code, "region": region}
         message = {"kind": kind, "text": words}
-        return self.call(writer, writing.write_message, message, found, None, None, now=MORNING)["id"]
+        return self.call(writer, submission.write_message, message, found, None, None, now=MORNING)["id"]
 
     def group(self, month=date(2026, 3, 1)):
         """Group what people have said in a month, as it is done at night."""

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain.service_referrals import Matter
-from services.cases.catalogue.search.acts import EVERY_ACT, acts_in
-from services.cases.catalogue.search.synonyms import synonyms_of
-from services.cases.catalogue.search.words import fold, fold_code, initials, is_chinese, syllables
+from services.cases.catalogue.search.intents import EVERY_ACT, acts_in
+from services.cases.catalogue.search.item_synonyms import synonyms_of
+from services.cases.catalogue.search.tokenizer import fold, fold_code, initials, is_chinese, syllables
 
 NAME: Final = 1.0
 KEYWORD: Final = 0.9

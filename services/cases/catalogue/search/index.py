@@ -14,13 +14,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from services.cases.catalogue.script import to_simplified, to_traditional
-from services.cases.catalogue.search import closeness, similar
-from services.cases.catalogue.search.acts import acts_in
+from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
+from services.cases.catalogue.search import fuzzy_match, query_coverage
 from services.cases.catalogue.search.entries import Entry, Text
-from services.cases.catalogue.search.meanings import pieces, respelled
+from services.cases.catalogue.search.intents import acts_in
 from services.cases.catalogue.search.pinyin import INSIDE, Alike, match_pinyin
-from services.cases.catalogue.search.words import fold, fold_code, grams, is_chinese, without_question_words
+from services.cases.catalogue.search.query_synonyms import pieces, respelled
+from services.cases.catalogue.search.tokenizer import fold, fold_code, grams, is_chinese, without_question_words
 
 EXACT, BEGINS, CONTAINS, SOME = 100.0, 80.0, 70.0, 50.0
 ENOUGH: Final = 0.6
@@ -85,7 +85,7 @@ class Index:
                     postings = self._postings[gram]
                     postings[place] = max(postings.get(place, 0.0), text.weight)
         self._words = sorted(gram for gram in self._postings if gram.isascii())
-        self._titles = similar.Titles.of(entries)
+        self._titles = fuzzy_match.Titles.of(entries)
         self._rarest = math.log(len(entries) + 2)
 
     def search(self, asked: str) -> Found:
@@ -95,7 +95,7 @@ class Index:
             return Found([])
         read = self._read(asked, folded, core)
         acts = acts_in(folded)
-        about = closeness.answering(read.text, self._of, read.scores)
+        about = query_coverage.answering(read.text, self._of, read.scores)
         answering = {place for place in about if acts <= self._entries[place].acts}
         return Found(self._ranked(read.scores, acts), read.meant, answering)
 
@@ -108,7 +108,7 @@ class Index:
         alike = match_pinyin(self._entries, core)
         if alike.scores:
             return _Read(alike.scores, _typo_of(core, alike), _in_languages(asked, alike.meant))
-        right = "" if is_chinese(core) else similar.corrected(core, self._words, lambda word: bool(self._of(word)))
+        right = "" if is_chinese(core) else fuzzy_match.corrected(core, self._words, lambda word: bool(self._of(word)))
         if right and (scores := self._written(right, right)):
             return _Read(scores, right, _in_languages(asked, right))
         right = respelled(core)
@@ -117,7 +117,7 @@ class Index:
         scores, meant = self._titles.alike(core)
         if scores and is_chinese(core):
             # 会计证 looks like 签证, but people who type it mean something else
-            about = {*closeness.answering(folded, self._of, scores), *self._nearly_called(core, scores)}
+            about = {*query_coverage.answering(folded, self._of, scores), *self._nearly_called(core, scores)}
             meant = meant if max(scores, key=scores.__getitem__) in about else ""
             scores = {place: score for place, score in scores.items() if place in about}
         if scores:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from services.cases.catalogue.search.entries import Entry, Spoken
-from services.cases.catalogue.search.words import is_chinese, syllables
+from services.cases.catalogue.search.tokenizer import is_chinese, syllables
 
 SPOKEN: Final = 40.0
 INSIDE: Final = 0.6 * SPOKEN

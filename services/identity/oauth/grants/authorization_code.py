@@ -9,11 +9,11 @@ from authlib.oauth2.rfc6749 import InvalidRequestError
 from authlib.oauth2.rfc6749.grants import AuthorizationCodeGrant as BaseGrant
 
 from services.identity.accounts.domain import Account
+from services.identity.encryption import hash_secret, new_secret
 from services.identity.oauth import store
 from services.identity.oauth.domain import CODE_LIFETIME, AuthorizationCode, TokenFamily
 from services.identity.oauth.http import shown_address
 from services.identity.oauth.tokens import Grantee
-from services.identity.sealing import hash_secret, new_secret
 from services.identity.sessions import store as sessions
 from services.identity.sessions.domain import BrowserSession
 

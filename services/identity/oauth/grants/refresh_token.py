@@ -8,8 +8,8 @@ from typing import Any
 from authlib.oauth2.rfc6749.grants import RefreshTokenGrant as BaseGrant
 
 from services.identity import store as identity_store
-from services.identity.oauth import refreshing
-from services.identity.oauth.refreshing import Claimed
+from services.identity.oauth import refresh_tokens
+from services.identity.oauth.refresh_tokens import Claimed
 from services.identity.oauth.scopes import require_within
 from services.identity.oauth.tokens import Grantee
 
@@ -35,7 +35,7 @@ class RefreshTokenGrant(BaseGrant):
     def authenticate_refresh_token(self, refresh_token: str) -> ClaimedToken | None:
         server = self.server
         client_id = self.client.get_client_id()
-        claimed = refreshing.claim(server.session, refresh_token, client_id, server.dpop_jkt, server.now)
+        claimed = refresh_tokens.claim(server.session, refresh_token, client_id, server.dpop_jkt, server.now)
         return ClaimedToken(claimed) if claimed else None
 
     def _validate_token_scope(self, token: ClaimedToken) -> None:

@@ -1,0 +1,161 @@
+"""Holds the applicant's time while a request has not reached them, and starts it when it has (`work.reach`)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from contracts.actors import Actor
+from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from contracts.events import CorrectionRequested
+from services.cases import store, validation
+from services.cases.applicant_contact.queries import require_sender
+from services.cases.case_number import is_case_number
+from services.cases.casework import deadline_timers, notes, staff, staff_notifications
+from services.cases.partners import store as partners
+from services.cases.reminders import commands as reminders
+from services.cases.transaction import Transaction
+from services.cases.workflow import automatic_changes, correction_requests, deadlines, request_delivery, roles, states
+from services.cases.workflow.action_details import MAX_MISSING, MAX_TEXT
+from services.cases.workflow.case import Case, Change
+
+RECORD_CALL: Final = "record_call"
+NAME_MISSING: Final = "name_missing"
+_MAX_HEADING: Final = 200
+_CHANGED_BY: Final[Mapping[bool | None, tuple[str | None, ...]]] = {
+    True: (request_delivery.PENDING, request_delivery.UNREACHED),
+    False: (None, request_delivery.PENDING),
+    None: (None,),
+}
+"""For each report of `notify`, the values of `Case.reach` that it changes."""
+
+
+def list_affected(tx: Transaction, reached: Mapping[str, bool | None]) -> list[str]:
+    """Return the cases that a report of `notify` may change. For most cases it only confirms what was assumed, so they
+    are not locked. Raise `NotPermitted` for everybody but the program that sends messages."""
+    require_sender(tx.actor, reached)
+    cases = store.load_cases(tx.session, [number for number in reached if is_case_number(number)])
+    return sorted(number for number, case in cases.items() if _is_affected(case, is_reached=reached[number]))
+
+
+def _is_affected(case: Case, *, is_reached: bool | None) -> bool:
+    return deadlines.lapses_at(case) is not None and case.reach in _CHANGED_BY[is_reached]
+
+
+def note_delivery(tx: Transaction, number: str, *, is_reached: bool | None) -> None:
+    """Save whether a message with the latest request has reached the applicant. None says that one still waits. What
+    staff have recorded stays."""
+    case, _ = deadline_timers.lock_to_act(tx, number, None)
+    if not _is_affected(case, is_reached=is_reached) or (not is_reached and _has_partner(tx, case)):
+        return
+    if is_reached and case.reach == request_delivery.UNREACHED:
+        _start(tx, case, None)
+        return
+    after = replace(
+        case, reach={True: None, False: request_delivery.UNREACHED, None: request_delivery.PENDING}[is_reached]
+    )
+    store.save_change(tx.session, Change(after, (), tx.actor, before=case))
+    if request_delivery.is_held(after):
+        staff_notifications.ask_to_call(tx, after)
+
+
+def _has_partner(tx: Transaction, case: Case) -> bool:
+    """Return whether a partner gets the request and can answer it for the applicant."""
+    return case.partner is not None and partners.find_name(tx.session, case.partner, case.item, tx.now) is not None
+
+
+def follow_clock(tx: Transaction, case: Case) -> None:
+    """Ask for the call again, and plan the next reminder, if the last day of a held case has just been moved."""
+    if request_delivery.is_held(case) and case.updated_at == tx.now:
+        staff_notifications.ask_to_call(tx, case)
+        reminders.plan(tx, case, tx.item(case.item, case.item_version))
+
+
+def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: str | None = None) -> None:
+    """Record that staff have told the applicant (`informed`), or have tried in vain (`attempted`). The applicant's
+    whole time runs from today.
+
+    `heading` is the outcome in the officer's language. It is saved as an internal note, together with `note`, which
+    must describe failed attempts. Raise `NotFound`, `NotPermitted`, `InvalidInput`, or `ActionNotAllowed` if no call is
+    needed.
+    """
+    case, _ = _lock(tx, number, RECORD_CALL)
+    if outcome not in request_delivery.RECORDED:
+        raise InvalidInput([validation.fault("/outcome", "enum", list(request_delivery.RECORDED))])
+    title = validation.require_text(heading, "/heading", _MAX_HEADING)
+    text = validation.require_text(note, "/note", validation.MAX_NOTE - _MAX_HEADING - 1)
+    if case.reach == outcome:
+        # the button was pressed twice
+        return
+    if not request_delivery.is_held(case) or case.reach == request_delivery.UNNAMED:
+        raise ActionNotAllowed(RECORD_CALL, case.status)
+    if outcome == request_delivery.ATTEMPTED and text is None:
+        raise InvalidInput([validation.fault("/note", "required", True)])
+    notes.save_note(tx, number, "\n".join(filter(None, (title, text))))
+    _start(tx, case, outcome)
+
+
+def name_missing(tx: Transaction, number: str, missing: str) -> None:
+    """Complete the request of a case that was taken over with what is missing, one thing in each line. The applicant
+    gets it as a message. Raise the same errors as `record_call`."""
+    case, actor = _lock(tx, number, NAME_MISSING)
+    if not request_delivery.is_held(case) or case.reach != request_delivery.UNNAMED:
+        raise ActionNotAllowed(NAME_MISSING, case.status)
+    _complete_request(tx, case, _things_in(missing), actor)
+
+
+def name_missing_from_list(tx: Transaction, missing: Mapping[str, str]) -> None:
+    """Complete requests as `name_missing` does, with the texts of a corrected list, by case number. Requests that say
+    what is missing stay as they are."""
+    listed = store.load_cases(tx.session, missing)
+    for number in sorted(number for number, case in listed.items() if case.reach == request_delivery.UNNAMED):
+        case, _ = deadline_timers.lock_to_act(tx, number, None)
+        if request_delivery.is_held(case) and case.reach == request_delivery.UNNAMED:
+            _complete_request(tx, case, [missing[number][:MAX_TEXT]], tx.actor)
+
+
+def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor: Actor) -> None:
+    # the answers that the certificate needs were named when the case was taken over
+    named = correction_requests.named_first(store.load_history(tx.session, case.number))
+    listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
+    days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
+    asked = replace(
+        case, **days, reach=request_delivery.UNREACHED, asked_at=tx.now, updated_at=tx.now, sequence=case.sequence + 1
+    )
+    until = str(asked.answer_by)
+    details = {"until": until, "missing": listed, correction_requests.COMPLETES: True}
+    _save(tx, Change(asked, (case.event(CorrectionRequested, until=until),), actor, details, case))
+
+
+def _things_in(missing: object) -> list[str]:
+    lines = (validation.require_text(missing, "/missing", validation.MAX_NOTE) or "").splitlines()
+    things = list(dict.fromkeys(filter(None, (validation.require_text(line, "/missing", MAX_TEXT) for line in lines))))
+    if not things:
+        raise InvalidInput([validation.fault("/missing", "required", True)])
+    if len(things) > MAX_MISSING:
+        raise InvalidInput([validation.fault("/missing", "maxItems", MAX_MISSING)])
+    return things
+
+
+def _lock(tx: Transaction, number: str, action: str) -> tuple[Case, Actor]:
+    """Lock a case for its staff, and return it with the actor in their role. They need not be its assignee: a
+    department's system makes no calls."""
+    case, _ = deadline_timers.lock_to_act(tx, number, None)
+    roles.require_visible(tx.actor, case)
+    if not roles.may_work_on(tx.actor, case):
+        raise NotPermitted(action)
+    staff.remember(tx)
+    return case, tx.actor.as_staff(next(part for part in roles.parts_of(tx.actor, case) if part in states.STAFF))
+
+
+def _start(tx: Transaction, case: Case, outcome: str | None) -> None:
+    days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
+    _save(tx, automatic_changes.limits_moved(case, replace(case, **days, reach=outcome), tx.now))
+
+
+def _save(tx: Transaction, change: Change) -> None:
+    case = change.case
+    store.save_change(tx.session, change)
+    reminders.plan(tx, case, tx.item(case.item, case.item_version))
+    deadline_timers.schedule_next(tx, case)

@@ -1,0 +1,54 @@
+"""Finds files that a person has handed in before, for the papers that a draft or case asks for now.
+
+Documents of different items count as the same paper if they accept the same proofs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any, Final
+
+from contracts import access as words
+from services.cases import access_log
+from services.cases.attachments import domain, joint_documents, store
+from services.cases.attachments.access import require_place
+from services.cases.attachments.views import to_check_view
+from services.cases.transaction import Transaction
+
+KEPT: Final = timedelta(days=365)
+"""How old a file may be to be offered again. The content of an older one may be outdated, like an old photo."""
+
+
+def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[str, Any]]]:
+    """Map the documents of a draft or case to the files that the same person handed in for them the last time.
+
+    `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Somebody who acts for the person sees only
+    files of the items that their mandate covers. The access is logged.
+    """
+    place = require_place(tx, target)
+    asked = joint_documents.described(tx.catalogue, tx.item(place.item, place.item_version))
+    wanted = {
+        paper: each["code"]
+        for each in asked.get("documents", ())
+        if each["source"] == "applicant" and (paper := _paper(each))
+    }
+    documents = domain.documents_of(asked)
+    found: dict[str, list[dict[str, Any]]] = {}
+    numbers: dict[str, str | None] = {}
+    for item, version, file in store.list_filed(tx.session, tx.seals.files, place.applicant, tx.now - KEPT):
+        if file.number == place.number or not (tx.actor.mandate is None or tx.actor.mandate.covers(item)):
+            continue
+        described = {each["code"]: each for each in tx.item(item, version).description.get("documents", ())}
+        code = wanted.get(_paper(described.get(file.document, {})))
+        # all pages of a paper come from one case, the newest that has it
+        if code is not None and numbers.setdefault(code, file.number) == file.number:
+            found.setdefault(code, []).append(to_check_view(replace(file, document=code), documents[code]))
+    if found:
+        access_log.note_own(tx, place.applicant, words.DOCUMENT)
+    return found
+
+
+def _paper(document: Mapping[str, Any]) -> frozenset[str]:
+    return frozenset(document.get("proofs", ()))

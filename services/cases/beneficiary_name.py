@@ -1,0 +1,115 @@
+"""Says whom a case is about, for the lists and messages of its applicant: parents apply for each of their children.
+
+The first name that the result states tells it, or the one that the item names (`named_by`). Staff's lists and events
+name nobody.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.prepared_statements import Prepared
+from services.cases.case_number import is_case_number
+from services.cases.transaction import Transaction
+from services.cases.workflow.case import Case
+
+LONGEST: Final = 100
+MOST: Final = 100
+
+
+def named(case: str = "cases") -> str:
+    """Return the SQL expression for the name that a case has in lists. `case` is the alias of the table. The statement
+    needs the parameter `named_by` (`Catalogue.named_by`)."""
+    return f"left({case}.form ->> (CAST(:named_by AS jsonb) ->> {case}.item), {LONGEST})"
+
+
+_LIST: Final = text(
+    f"SELECT number, item, {named()} AS named FROM cases WHERE number = ANY (:numbers) AND applicant = :applicant"  # noqa: S608
+)
+# the newest applications for the same service are those that somebody could take for this one
+_BESIDE: Final = Prepared(
+    "names_beside",
+    f"""
+    SELECT c.number, {named("c")} AS named, ARRAY(
+        SELECT {named("other")} FROM cases AS other
+        WHERE other.applicant = c.applicant AND other.item = c.item AND other.number <> c.number
+        ORDER BY other.number DESC LIMIT 10
+    ) AS others
+    FROM cases AS c WHERE c.number = ANY (:numbers)
+    """,  # noqa: S608
+)
+
+
+def list_named(tx: Transaction, numbers: Collection[str]) -> dict[str, str]:
+    """Map the numbers of the person's own cases to the names that these have in lists. Other numbers are left out. An
+    agent learns only of what their mandate covers."""
+    asked, mandate = [number for number in list(numbers)[:MOST] if is_case_number(number)], tx.actor.mandate
+    if not asked or not tx.actor.subject:
+        return {}
+    values = {"numbers": asked, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
+    rows = tx.session.execute(_LIST, values)
+    return {
+        row.number: row.named for row in rows if row.named and (mandate is None or mandate.covers(row.item, row.number))
+    }
+
+
+def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:
+    """Map the numbers of the person's own cases to `{"item_name", "named"}`: the name of the service item, and the name
+    of the person whom the case is about. Other numbers are left out."""
+    asked = [number for number in list(numbers)[:MOST] if is_case_number(number)]
+    if not asked or not tx.actor.subject or tx.actor.is_for_another:
+        return {}
+    values = {"numbers": asked, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
+    return {
+        row.number: {"item_name": tx.catalogue.name_of(row.item), "named": row.named}
+        for row in tx.session.execute(_LIST, values)
+    }
+
+
+def named_view(tx: Transaction, case: Case, form: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the form of a case, and whom it is about."""
+    answer = form.get(tx.item(case.item, case.item_version).named_by or "")
+    return {"form": form, "named": answer[:LONGEST] if isinstance(answer, str) else None}
+
+
+def list_parts_of_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
+    """Map the numbers of cases to a part of each name, for messages that others may read, too."""
+    items = {case.number: tx.item(case.item, case.item_version) for case in cases}
+    named_by = {item.code: item.named_by for item in items.values() if item.named_by}
+    if not named_by:
+        return {}
+    numbers = [number for number, item in items.items() if item.named_by]
+    rows: Iterable[Any] = _BESIDE.execute(tx.session, {"numbers": numbers, "named_by": json.dumps(named_by)})
+    return {row.number: part_of(row.named, [each for each in row.others if each]) for row in rows if row.named}
+
+
+_WORDS: Final = re.compile("[ ·•,，]+")
+
+
+def part_of(name: str, others: Collection[str] = ()) -> str:
+    """Return a part of a name, by which the family knows the person: 陈安*.
+
+    The part must not be confused with the names in `others`. Many brothers and sisters share a character:
+    beside 陈子乐, 陈子安 is 陈*安.
+    """
+    ways = [_parts(each) for each in others if each != name]
+    own = _parts(name)
+    return next((part for way, part in enumerate(own) if all(part != other[way] for other in ways)), own[0])
+
+
+def _parts(name: str) -> tuple[str, str, str]:
+    """Return three ways to show a part of a name, the usual one first."""
+    words = [each for each in _WORDS.split(name) if each]
+    if len(words) > 1:
+        return f"{words[0]} *", f"* {words[-1]}", f"{words[0][0]}* {words[-1]}"
+    if len(name) <= len("陈安"):
+        # a family shares the first character
+        part = name if len(name) == 1 else f"*{name[1:]}"
+        return part, part, part
+    kept = max(2, len(name) // 2)
+    return f"{name[:kept]}*", f"{name[0]}*{name[-1]}", f"*{name[-kept:]}"

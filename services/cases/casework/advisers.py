@@ -1,0 +1,51 @@
+"""Whom an officer can ask for an opinion: colleagues, and other departments whose officers work here."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from chassis.db.prepared_statements import Prepared
+from services.cases.casework.staff import REMEMBERED
+from services.cases.casework.staff_names import in_order
+from services.cases.transaction import Transaction
+from services.cases.workflow.case import Case
+
+# a system is no officer, and officials of a system never look here. They have not been seen since `epoch`
+_ADVISERS: Final = Prepared(
+    "advisers",
+    """
+    SELECT DISTINCT department, CASE WHEN department = :department THEN subject END AS subject,
+        CASE WHEN department = :department THEN name END AS name,
+        CASE WHEN department = :department THEN username END AS username
+    FROM case_staff WHERE NOT is_system AND starts_with(:region, area) AND seen_at > :since
+        AND subject <> ALL (string_to_array(:excluded, ' ')) AND subject <> :me AND NOT EXISTS (
+            SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
+                AND (post.department IS DISTINCT FROM case_staff.department OR 'officer' <> ALL (post.roles))
+        )
+    ORDER BY department, subject LIMIT 1000
+    """,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Advisers:
+    """The officers of the reader's own department, each with `subject` and `name`, and the codes of other
+    departments."""
+
+    colleagues: list[dict[str, Any]]
+    departments: list[str]
+
+
+def list_advisers(tx: Transaction, case: Case) -> Advisers:
+    """Return whom the actor can ask about this case. A department is listed only if somebody has worked in it lately,
+    because nobody would read the question otherwise."""
+    own = tx.actor.department
+    values = {"department": own, "region": case.region, "since": tx.now - REMEMBERED}
+    rows = _ADVISERS.execute(tx.session, values | {"excluded": case.applicant_side, "me": tx.actor.hand}).all()
+    colleagues = [
+        {"subject": row.subject, "name": row.name or row.subject, "username": row.username}
+        for row in rows
+        if row.department == own
+    ]
+    return Advisers(in_order(colleagues), [row.department for row in rows if row.department != own])

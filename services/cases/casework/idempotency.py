@@ -1,0 +1,50 @@
+"""Recognises an act that a program sends again, because it has got no answer."""
+
+from __future__ import annotations
+
+import json
+from datetime import timedelta
+from typing import Any, Final
+
+from chassis.db import deduplication
+from contracts.errors import IdempotencyKeyReused
+from services.cases import store
+from services.cases.case_changes import require_case
+from services.cases.casework import staff
+from services.cases.transaction import Transaction
+from services.cases.views import case_view
+from services.cases.workflow import roles
+
+KNOWN_FOR: Final = timedelta(days=30)
+"""How long a key is known. A department's system may have been off for weeks before it sends its last acts again."""
+
+
+def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
+    """Return whether the actor has sent this same request with this key before, and it was done. Raise
+    `IdempotencyKeyReused` if the key belongs to another request.
+
+    If the first request is still running, this call waits for it. If the first request fails, its key is free again.
+    """
+    if key is None:
+        return False
+    said = json.dumps(request, ensure_ascii=False, sort_keys=True)
+    any_with_key = deduplication.key_of("once", tx.actor.client, tx.actor.hand, key)
+    this_with_key = deduplication.key_of("the same", tx.actor.client, tx.actor.hand, key, said)
+    free = deduplication.claim(tx.session, (any_with_key, this_with_key), KNOWN_FOR, tx.now)
+    if any_with_key in free:
+        return False
+    if this_with_key in free:
+        raise IdempotencyKeyReused(key)
+    return True
+
+
+def present(tx: Transaction, number: str) -> dict[str, Any]:
+    """Return the case as it is now, as the answer to a repeated act.
+
+    The act may have passed the case to another department. Staff and systems still get the case, because otherwise they
+    would think that the act was refused.
+    """
+    case = require_case(store.load_case(tx.session, number), number)
+    if not (tx.actor.is_case_system or roles.is_staff(tx.actor) or roles.has_filed(tx.actor, case)):
+        roles.require_visible(tx.actor, case)
+    return case_view(case, tx.catalogue) | staff.told_to_system(case, tx.actor)

@@ -1,0 +1,39 @@
+"""Splits text into words for an index. Chinese text has no spaces, so pairs of characters are used instead.
+
+All text is converted to simplified characters and lower case, so a search in either script finds the same notes.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from typing import Final
+
+from services.cases.catalogue.chinese_scripts import to_simplified
+
+MOST: Final = 500
+"""The largest number of words that are indexed for one text. A note of 2,000 characters very rarely has more."""
+
+_RUNS = re.compile(r"[㐀-鿿豈-﫿]+|[^\W_㐀-鿿豈-﫿]+")
+_LONG_NUMBER = re.compile(r"\d{7,}")
+"""Matches telephone, ID and account numbers. They are left out of the index, so that nobody finds people by them."""
+
+
+def words_of(text: str) -> list[str]:
+    """Return the words of a text in their order, without duplicates."""
+    found: dict[str, None] = {}
+    for run in _RUNS.findall(unicodedata.normalize("NFKC", to_simplified(text)).casefold()):
+        found.update(dict.fromkeys(_pieces(run)))
+    return list(found)[:MOST]
+
+
+def _pieces(run: str) -> list[str]:
+    if _LONG_NUMBER.search(run):
+        return []
+    if not _is_chinese(run) or len(run) == 1:
+        return [run]
+    return [run[at : at + 2] for at in range(len(run) - 1)]
+
+
+def _is_chinese(run: str) -> bool:
+    return "㐀" <= run[0] <= "鿿" or "豈" <= run[0] <= "﫿"

@@ -1,0 +1,38 @@
+"""Announces what a new version of a service item changes for citizens."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from chassis.db.database import Session
+from chassis.messaging import outbox
+from contracts.actors import SYSTEM
+from contracts.events import ItemChanged
+from services.cases.catalogue import store
+from services.cases.catalogue.rule_extraction import rules_of
+from services.cases.catalogue.store import Standing
+
+FIELDS: Final = {
+    "procedure": ("steps", "parts", "channels", "cross_region", "provisional_acceptance", "online"),
+    "documents": ("documents", "commitment"),
+    "limits": ("promised_days", "statutory_days", "day_unit"),
+    "fee": ("fee",),
+}
+"""The changes that are announced, each with the fields of an item that belong to it. A new form, a new keyword or other
+words are not announced."""
+
+
+def tell(session: Session, news: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> None:
+    """Add an event for each item that was published before and has changed. The catalogue's revision must be locked."""
+    former = [(each["code"], standing[each["code"]].version) for each in news if each["code"] in standing]
+    before = {each["code"]: each for each in store.load_versions(session, former)}
+    for each in news:
+        if changed := changes_of(before.get(each["code"], each), each):
+            event = ItemChanged(each["code"], each["department"], each["region"], each["kind"], " ".join(changed))
+            outbox.add(session, event, sequence=each["version"], actor=SYSTEM)
+
+
+def changes_of(before: Mapping[str, Any], now: Mapping[str, Any]) -> list[str]:
+    former, new = rules_of(before), rules_of(now)
+    return [change for change, fields in FIELDS.items() if any(former.get(each) != new.get(each) for each in fields)]

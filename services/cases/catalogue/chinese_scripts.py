@@ -1,0 +1,49 @@
+"""Converts Chinese text between its two scripts and to pinyin.
+
+OpenCC is used because it knows phrases. A table of single characters is often wrong (后 is 後 or 后).
+"""
+
+from __future__ import annotations
+
+from functools import cache
+
+from opencc import OpenCC
+
+from services.cases.catalogue import pinyin_readings
+
+_SHAPES = str.maketrans("户説閲羣税脱衞", "戶說閱群稅脫衛")
+"""Characters for which our pages use a more common shape than OpenCC's Hong Kong table."""
+
+
+def to_traditional(text: str) -> str:
+    """Convert to traditional characters with Hong Kong's vocabulary, as in our `zh-Hant` texts."""
+    return str(_converter("s2hk").convert(text)).translate(_SHAPES)
+
+
+def to_simplified(text: str) -> str:
+    return str(_converter("t2s").convert(text))
+
+
+def to_pinyin(text: str) -> list[str]:
+    """Return one syllable for each character, without tones. Text that is not Chinese stays as one piece."""
+    return pinyin_readings.read(text)
+
+
+_SURNAMES = {
+    "万俟": "moqi", "乐": "yue", "仇": "qiu", "任": "ren", "冼": "xian", "区": "ou", "华": "hua", "单": "shan",
+    "召": "shao", "曾": "zeng", "朴": "piao", "查": "zha", "盖": "ge", "种": "chong", "缪": "miao", "翟": "zhai",
+    "覃": "qin", "解": "xie", "逄": "pang", "那": "na", "黑": "he",
+}  # fmt: skip
+"""Surnames that sound different from the same characters in other words."""
+
+
+def name_in_pinyin(name: str) -> str:
+    """Return the pinyin of a person's name, with a space between the syllables."""
+    simple = to_simplified(name)
+    surname = next((simple[:length] for length in (2, 1) if simple[:length] in _SURNAMES), "")
+    return " ".join([_SURNAMES.get(surname, ""), *to_pinyin(simple[len(surname) :])]).strip()
+
+
+@cache
+def _converter(direction: str) -> OpenCC:
+    return OpenCC(direction)

@@ -1,0 +1,1 @@
+"""Data import: reads official lists of service items from spreadsheets and CSV files."""

@@ -1,0 +1,62 @@
+"""Recognises the lines that offices and their programs put below a list, or below each of its pages: totals,
+signatures and remarks."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from itertools import dropwhile
+from typing import Final
+
+from services.cases.catalogue.chinese_scripts import to_simplified
+
+FOOTER: Final = "a total, a signature or a remark"
+
+_DATE: Final = r"[0-9]{4} ?[-/.年] ?[0-9]{1,2} ?[-/.月] ?[0-9]{1,2} ?日?(?: ?[0-9:]+)?"
+_OFFICE: Final = rf"(?:\S+(?:局|厅|委|委员会|办|办公室|办事处|中心|政府|科|处|所)(?: ?\(.*\))?)? ?(?:{_DATE})?"
+_LABELS: Final = (
+    "(?:制表|填表|填报|报送|导出|打印|统计|审核|复核|审批|批准|核对|校对|经办|负责|联系|移交|接收|监交|操作|生成|截止|数据"
+    "|录入|编制|审定|承办|主管)"
+    "(?:人员?|员|单位|部门|时间|日期|电话|来源)?|(?:单位|部门|科室)?(?:负责人|领导)|(?:分管|主管)领导"
+    "|备注|注|说明|单位|日期|签字|签名|盖章|公章"
+)
+_TOTAL: Final = (
+    "(?:本页|本表|以上|总)?(?:合 *计|总 *计|小 *计|共 *计|累计|汇总|总数|总?记录总?数|总条数)(?![\u4e00-\u9fff]{3})"
+)
+_SIGNATURE: Final = re.compile(rf"(?:{_LABELS})(?:\(?(?:签字|签名|盖章|签章)\)?)?(?::|(?<=[人员字名章)])$)")
+_BEGINNING: Final = re.compile(
+    f"{_TOTAL}"
+    r"|(?:以上|本页|总)?(?:共有?|已选择|查询到|导出) ?(?:查询到|导出|记录)?:? ?[0-9,]+ ?[条件项行页个笔人]"
+    "|第 ?[0-9]+ ?页"
+    r"|\(?[0-9,]+ ?(?:rows?\b|行受影响|行记录|条记录)|(?:grand |sub)?total\b|page [0-9]"
+    rf"|\(?(?:{_LABELS})(?:签字|签名|盖章|签章)?(?:[ :()]|$)|\(?以下空白",
+    re.IGNORECASE,
+)
+# a rule, a sentence, or the name of an office with the day
+_WHOLE: Final = re.compile(f"[-=+_| ]+|[^0-9]{{2,12}}:.*|.*。|{_OFFICE}")
+_LONGEST: Final = 500
+
+
+def is_footer(cells: Sequence[str]) -> bool:
+    """Return whether a row reads like such a line. Ask this only about rows that lack what the list's rows have,
+    because a service may be named like a label."""
+    # a merged range has its text in each of its cells
+    texts = dict.fromkeys(_normalized(cell) for cell in cells if cell.strip())
+    line = " ".join(texts)[:_LONGEST]
+    return bool(_BEGINNING.match(line) or (len(texts) <= 2 and _WHOLE.fullmatch(line))) or is_labelled(cells)
+
+
+def is_labelled(cells: Sequence[str]) -> bool:
+    """Return whether a row begins with the label of a total or a signature, perhaps after an office or a day. The
+    names, numbers and dates that follow such a label may stand in any column."""
+    texts = (_normalized(cell) for cell in cells if cell.strip())
+    first, *rest = [text.replace(" ", "") for text in dropwhile(re.compile(_OFFICE).fullmatch, texts)] or [""]
+    if re.match(_TOTAL, first):
+        # a total has a date only if it is signed
+        return any(map(_SIGNATURE.match, rest)) or not any(re.match(_DATE, text) for text in rest)
+    return bool(_SIGNATURE.match(first))
+
+
+def _normalized(cell: str) -> str:
+    return to_simplified(unicodedata.normalize("NFKC", " ".join(cell[:_LONGEST].split())))

@@ -1,0 +1,136 @@
+"""Reads tables as offices save them: Excel and WPS workbooks, and text in any encoding with any separator."""
+
+from __future__ import annotations
+
+import csv
+import io
+import zipfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Final
+
+from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum, ZipError
+
+from contracts.encodings import decode
+from services.cases.catalogue.data_import import ods_reader, xlsx_reader
+from services.cases.catalogue.data_import.number_formats import text_of_moment, text_of_number
+from services.cases.catalogue.data_import.xlsx_reader import Cells, Range, Sheet, with_merged
+
+Row = tuple[int, list[str]]
+"""The number of the line or row, counted from 1, and the texts of its cells."""
+
+SEPARATORS: Final = (",", "\t", ";", "|")
+MAX_BYTES: Final = 50_000_000
+"""The maximum size of a list's file."""
+MOST_UNPACKED: Final = 1_000_000_000
+_WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+
+
+class BrokenTable(ValueError):
+    """The table cannot be read. The arguments are the line (0 for the whole file) and the reason."""
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """One possible reading of a file. `is_text` says that the table comes from a text file, not from a workbook.
+
+    In a text file one missing separator moves all cells after it. In a workbook each cell has its column.
+    `name` is that of a workbook's sheet. A hidden sheet has no rows.
+    """
+
+    rows: Iterator[Row]
+    is_text: bool
+    name: str = ""
+    is_hidden: bool = False
+
+
+def tables(content: bytes) -> Iterator[Table]:
+    """Yield every possible reading of the file: each sheet of a workbook, or the text with each separator.
+
+    Raise `BrokenTable` if the file cannot be read at all.
+    """
+    if len(content) > MAX_BYTES:
+        raise BrokenTable(0, f"the file has more than {MAX_BYTES:,} bytes; split the list")
+    if content.startswith(_WORKBOOKS):
+        for name, rows in _sheets(content):
+            yield Table(_rows(rows or iter(())), is_text=False, name=name, is_hidden=rows is None)
+        return
+    try:
+        text = decode(content)
+    except UnicodeDecodeError as error:
+        line = content.count(b"\n", 0, error.start) + 1
+        raise BrokenTable(line, "the text is damaged, because it is not valid UTF-8; save the list again") from error
+    if text.lstrip().startswith("<"):
+        # many systems offer a web page as a file with the ending `.xls`
+        raise BrokenTable(0, "this is a web page or XML, not a workbook; open it in Excel or WPS, and save it as .xlsx")
+    encoded = text.encode()
+    yield from (Table(_lines(encoded, separator), is_text=True) for separator in SEPARATORS)
+
+
+def _lines(encoded: bytes, separator: str) -> Iterator[Row]:
+    """Yield the rows with their line numbers. A cell may contain line breaks, so the csv reader counts the lines."""
+    # `StringIO` would make a copy with four bytes for each character
+    text = io.TextIOWrapper(io.BytesIO(encoded), "utf-8", newline="")
+    reader = csv.reader(text, strict=True, delimiter=separator)
+    line = 0
+    try:
+        for cells in reader:
+            yield line + 1, cells
+            line = reader.line_num
+    except csv.Error as error:
+        raise BrokenTable(line + 1, f"this is not valid CSV: {error}") from error
+
+
+def _sheets(content: bytes) -> Iterator[Sheet]:
+    with _telling_damage():
+        if content.startswith(b"PK"):
+            packed = zipfile.ZipFile(io.BytesIO(content))
+            _require_small(packed)
+            for kind in (xlsx_reader, ods_reader):
+                if kind.is_one(packed):
+                    yield from kind.sheets(packed)
+                    return
+        book = CalamineWorkbook.from_filelike(io.BytesIO(content))
+        for sheet in book.sheets_metadata:
+            is_visible = sheet.visible == SheetVisibleEnum.Visible
+            yield Sheet(sheet.name, _rows_of_other_formats(book.get_sheet_by_name(sheet.name)) if is_visible else None)
+
+
+@contextmanager
+def _telling_damage() -> Iterator[None]:
+    try:
+        yield
+    except BrokenTable:
+        raise
+    except (CalamineError, ZipError, *xlsx_reader.DAMAGED) as error:
+        if "limit exceeded" in str(error):
+            raise BrokenTable(0, "a cell far away from the list has a text; save the list as .xlsx") from error
+        raise BrokenTable(0, "the workbook cannot be read; save it again, without a password") from error
+
+
+def _require_small(packed: zipfile.ZipFile) -> None:
+    if sum(part.file_size for part in packed.infolist()) > MOST_UNPACKED:
+        raise BrokenTable(0, f"the workbook is larger than {MOST_UNPACKED:,} bytes when it is unpacked")
+
+
+def _rows(rows: Iterator[tuple[int, Cells]]) -> Iterator[Row]:
+    with _telling_damage():
+        for number, cells in rows:
+            yield number, [cells.get(column, "") for column in range(max(cells) + 1)]
+
+
+def _rows_of_other_formats(sheet: CalamineSheet) -> Iterator[tuple[int, Cells]]:
+    merged = [
+        Range(top + 1, left, bottom + 1, right) for (top, left), (bottom, right) in sheet.merged_cell_ranges or ()
+    ]
+    rows = enumerate(sheet.to_python(skip_empty_area=False), 1)
+    texts = ((number, {column: _text(cell) for column, cell in enumerate(row) if cell != ""}) for number, row in rows)
+    return with_merged((each for each in texts if each[1]), merged)
+
+
+def _text(cell: Any) -> str:
+    if isinstance(cell, datetime):
+        return text_of_moment(cell)
+    return text_of_number(cell) if isinstance(cell, float) else str(cell)

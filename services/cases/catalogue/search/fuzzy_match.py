@@ -1,0 +1,91 @@
+"""Finds similar spellings: words with one or two wrong letters, and titles with wrong, missing or moved characters."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from rapidfuzz import fuzz, process
+from rapidfuzz.distance import OSA
+
+from services.cases.catalogue.search.entries import Entry, Spoken
+from services.cases.catalogue.search.tokenizer import is_chinese
+
+SIMILAR: Final = 30.0
+_MOST: Final = 200
+_LEAST_WRITTEN, _LEAST_SPOKEN = 66.0, 85.0
+_SHORT_WORD, _LONG_WORD = 4, 8
+
+
+def corrected(core: str, words: Sequence[str], is_known: Callable[[str], bool]) -> str:
+    """Replace each unknown word by the nearest of `words`: one wrong letter, or two in a long word.
+
+    Return an empty text if a word has no near match.
+    """
+    asked, right = core.split(), []
+    for word in asked:
+        if len(word) < _SHORT_WORD or is_known(word):
+            right.append(word)
+            continue
+        most = 1 if len(word) < _LONG_WORD else 2
+        near = process.extractOne(word, words, scorer=OSA.distance, score_cutoff=most, processor=None)
+        if near is None:
+            return ""
+        right.append(near[0])
+    return " ".join(right) if right != asked else ""
+
+
+@dataclass(frozen=True, slots=True)
+class Titles:
+    """Chinese names and keywords in characters and in pinyin, each with the position of its entry."""
+
+    places: list[int]
+    spoken: list[Spoken]
+    written: list[str]
+    joined: list[str]
+
+    @classmethod
+    def of(cls, entries: Sequence[Entry]) -> Titles:
+        titles = [(place, spoken) for place, entry in enumerate(entries) for spoken in entry.spoken]
+        every = [spoken for _, spoken in titles]
+        return cls(
+            [place for place, _ in titles],
+            every,
+            [spoken.text.folded.replace(" ", "") for spoken in every],
+            [spoken.joined for spoken in every],
+        )
+
+    def within(self, core: str) -> dict[int, float]:
+        """Return the scores of entries whose whole title is part of the query."""
+        letters = core.replace(" ", "")
+        scores: dict[int, float] = {}
+        for place, title, spoken in zip(self.places, self.written, self.spoken, strict=True):
+            if title in letters:
+                score = SIMILAR * spoken.text.weight * len(title) / len(letters)
+                scores[place] = max(scores.get(place, 0.0), score)
+        return scores
+
+    def alike(self, core: str) -> tuple[dict[int, float], str]:
+        """Return the entries whose titles are similar to the query, each with its score, and the most similar title."""
+        letters = core.replace(" ", "")
+        if is_chinese(letters):
+            return self._alike(letters, self.written, _LEAST_WRITTEN) if len(letters) > 2 else ({}, "")
+        return self._alike(letters, self.joined, _LEAST_SPOKEN) if len(letters) > 4 and letters.isalpha() else ({}, "")
+
+    def _alike(self, letters: str, titles: list[str], least: float) -> tuple[dict[int, float], str]:
+        found = process.extract(
+            letters, titles, scorer=fuzz.partial_ratio, score_cutoff=least, limit=_MOST, processor=None
+        )
+        scores: dict[int, float] = {}
+        best, meant = 0.0, ""
+        for title, likeness, number in found:
+            # a title much shorter than the query matches only by chance
+            if len(title) + 1 < len(letters):
+                continue
+            place, text = self.places[number], self.spoken[number].text
+            score = SIMILAR * likeness / 100 * text.weight
+            scores[place] = max(scores.get(place, 0.0), score)
+            if score > best or (score == best and len(text.written) < len(meant)):
+                best, meant = score, text.written
+        return scores, meant

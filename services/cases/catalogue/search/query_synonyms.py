@@ -1,0 +1,100 @@
+"""Everyday words that mean the same: `娃` and `新生儿`, `公交卡` and `乘车优待`, `refund` and `报销`.
+
+The search compares meanings as well as words. So people find an item by words that its author did not think of, and
+they find imported items, which have no keywords. The words are in `meanings.yaml`.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+from chassis.util import yaml_files
+from services.cases.catalogue.search.tokenizer import is_chinese, syllables, without_stop_words
+
+_OLD_AGE: Final = re.compile("(?:[6-9][0-9]|[六七八九]十[一二三四五六七八九多几]?) ?(?:周?岁|了)")
+_UNIT: Final = re.compile("[0-9a-z]+|[^ 0-9a-z]")
+_MOST_UNITS: Final = 8
+"""The number of characters, or of English words, in the longest everyday word."""
+_LEAST_LETTERS: Final = 5
+"""Pinyin with fewer letters is ignored, because it often is an English word or a part of one."""
+
+
+@dataclass(frozen=True, slots=True)
+class Piece:
+    """A part of a text. Only everyday words have a `meaning`."""
+
+    text: str
+    meaning: str | None = None
+
+
+def pieces(folded: str) -> list[Piece]:
+    """Split a text at its everyday words. If two such words begin at the same place, the longer one counts."""
+    text, known = _OLD_AGE.sub("老人", folded), _known()
+    units = [unit.span() for unit in _UNIT.finditer(text)]
+    found: list[Piece] = []
+    place = rest = 0
+    while place < len(units):
+        begin, after = units[place][0], place + 1
+        for last in range(min(place + _MOST_UNITS, len(units)), place, -1):
+            word = text[begin : units[last - 1][1]]
+            if word in known:
+                found += [*_rest(text[rest:begin]), Piece(word, known[word])]
+                after, rest = last, begin + len(word)
+                break
+        place = after
+    return [*found, *_rest(text[rest:])]
+
+
+def respelled(folded: str) -> str:
+    """Replace pinyin and wrong characters by the everyday words that sound the same."""
+    return " ".join(piece.text if piece.meaning else _by_sound(piece.text) for piece in pieces(folded))
+
+
+def _rest(text: str) -> list[Piece]:
+    return [Piece(text.strip())] if text.strip() else []
+
+
+def _by_sound(text: str) -> str:
+    units = _UNIT.findall(text)
+    sounds = ["".join(syllables(unit)) for unit in units]
+    found: list[str] = []
+    place = 0
+    while place < len(units):
+        for after in range(min(place + _MOST_UNITS, len(units)), place, -1):
+            words = _words_that_sound("".join(sounds[place:after]))
+            if words:
+                found.append(f" {words} ")
+                break
+        else:
+            after = place + 1
+            found.append(units[place] if is_chinese(units[place]) else f" {units[place]} ")
+        place = after
+    return " ".join("".join(found).split())
+
+
+def _words_that_sound(letters: str) -> str:
+    """Return the everyday words that these letters are the pinyin of, or an empty text."""
+    if len(letters) < _LEAST_LETTERS:
+        return ""
+    if letters in _sounds():
+        return _sounds()[letters]
+    for end in range(len(letters) - _LEAST_LETTERS, _LEAST_LETTERS - 1, -1):
+        if letters[:end] in _sounds() and (others := _words_that_sound(letters[end:])):
+            return f"{_sounds()[letters[:end]]} {others}"
+    return ""
+
+
+@cache
+def _known() -> dict[str, str]:
+    meanings: dict[str, list[str]] = yaml_files.read_shipped(Path(__file__).parent / "meanings.yaml")
+    return {without_stop_words(word): meaning for meaning, words in meanings.items() for word in words}
+
+
+@cache
+def _sounds() -> dict[str, str]:
+    """Map pinyin to everyday words. The map is built with the index, or at the first search that needs it."""
+    return {"".join(syllables(word)): word for word in reversed(_known()) if is_chinese(word) and len(word) > 1}

@@ -1,0 +1,1 @@
+"""Validation of service items and of the catalogue as a whole."""

@@ -1,0 +1,266 @@
+"""The texts of faults in the catalogue's three languages."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from services.cases.catalogue.errors import Fault
+from services.cases.catalogue.model import LANGUAGES
+
+ARROW: Final = " → "
+
+_SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
+    "untranslated": ("没有{languages}的文字", "沒有{languages}的文字", "not translated into {languages}"),
+    "twice": ("{code} 出现多次", "{code} 出現多次", "{code} is listed more than once"),
+    "over-promised": (
+        "承诺时限超过法定时限",
+        "承諾時限超過法定時限",
+        "the promised time limit is longer than the statutory one",
+    ),
+    "reused": (
+        "第 {version} 版已经以另外的内容发布，请提高版本号",
+        "第 {version} 版已經以另外的內容發佈，請提高版本號",
+        "version {version} is published already with other content; use a higher version",
+    ),
+    "imported": (
+        "导入的清单中已有此事项，请使用第 {version} 版或更高的版本号",
+        "匯入的清單中已有此事項，請使用第 {version} 版或更高的版本號",
+        "an imported list has this item already; use version {version} or a higher one",
+    ),
+    "taken": (
+        "本平台已有以此编码详细编写的事项",
+        "本平台已有以此編碼詳細編寫的事項",
+        "an item that is described in full here has this code",
+    ),
+    "example": (
+        "{pointer} 不符合 {rule} {value}",
+        "{pointer} 不符合 {rule} {value}",
+        "{pointer} does not meet {rule} {value}",
+    ),
+    "layout": (
+        "表单的每个字段都要在版面中出现一次",
+        "表單的每個欄位都要在版面中出現一次",
+        "the layout must have every field of the form exactly once",
+    ),
+    "result-field": (
+        "表单没有字段 {field}",
+        "表單沒有欄位 {field}",
+        "the form has no field {field}",
+    ),
+    "result-label": (
+        "办理结果不载明 {field}：请把它加入 result.fields，或者删除这个名称",
+        "辦理結果不載明 {field}：請把它加入 result.fields，或者刪除這個名稱",
+        "the result has no row {field}: add it to result.fields, or remove its label",
+    ),
+    "granted-required": (
+        "{field} 不是审批时填写的字段",
+        "{field} 不是審批時填寫的欄位",
+        "{field} is not a field that an officer fills in",
+    ),
+    "granted-asked": (
+        "表单已有字段 {field}，请换一个名称",
+        "表單已有欄位 {field}，請換一個名稱",
+        "the form has a field {field} already; use another name",
+    ),
+    "granted-limit": (
+        "{field} 不是数字，无法比较；请用整数，或者带 pattern 的文字字段",
+        "{field} 不是數字，無法比較；請用整數，或者帶 pattern 的文字欄位",
+        "{field} is not a number; use an integer, or a text with a pattern",
+    ),
+    "granted-unique": (
+        "{field} 是选项或日期，不能要求唯一",
+        "{field} 是選項或日期，不能要求唯一",
+        "{field} is a choice or a date, so it cannot be unique",
+    ),
+    "granted-number": (
+        "{field} 由平台编号，只能是没有选项的文字字段",
+        "{field} 由平台編號，只能是沒有選項的文字欄位",
+        "{field} is numbered by the platform, so it must be a text without choices",
+    ),
+    "result-photo": (
+        "事项没有只收图片（jpeg、png）的材料 {document}",
+        "事項沒有只收圖片（jpeg、png）的材料 {document}",
+        "the item has no document {document} that accepts only pictures (jpeg, png)",
+    ),
+    "shown-by": (
+        "事项没有材料 {document}",
+        "事項沒有材料 {document}",
+        "the item has no document {document}",
+    ),
+    "evidence-field": (
+        "这种证明没有 {field} 这一项",
+        "這種證明沒有 {field} 這一項",
+        "evidence of this kind has no {field}",
+    ),
+    "evidence-holder": (
+        "这种证明没有说明是谁的，只能用 id_number 查找，否则谁都能调取别人的",
+        "這種證明沒有說明是誰的，只能用 id_number 查找，否則誰都能調取別人的",
+        "this evidence does not say whose it is; find it only by id_number, or anybody could have it fetched",
+    ),
+    "labels": ("每个选项都要有名称", "每個選項都要有名稱", "every choice must have a label"),
+    "condition": (
+        "{field} 不是另一个字段，或者没有这个选项",
+        "{field} 不是另一個欄位，或者沒有這個選項",
+        "{field} is not another field, or does not have this choice",
+    ),
+    "age-nobody": (
+        "没有人符合这个年龄范围",
+        "沒有人符合這個年齡範圍",
+        "nobody is of this age: `from` is more than `to`",
+    ),
+    "paper-nobody-holds": (
+        "没有事项签发电子结果 {paper}，平台无法知道谁持有",
+        "沒有事項簽發電子結果 {paper}，平台無法知道誰持有",
+        "no item gives {paper} as an electronic result, so nobody can know who holds it",
+    ),
+    "nobody": (
+        "persons 中没有另一个人 {person}",
+        "persons 中沒有另一個人 {person}",
+        "persons has no other person {person}",
+    ),
+    "no-day": ("{field} 不是日期字段", "{field} 不是日期欄位", "{field} is not a date field"),
+    "no-document": (
+        "{field} 不是选择证件类型的字段，或者没有 id_number 这个选项",
+        "{field} 不是選擇證件類型的欄位，或者沒有 id_number 這個選項",
+        "{field} does not offer a choice of identity documents that includes id_number",
+    ),
+    "condition-circle": (
+        "字段的显示条件成环：{path}",
+        "欄位的顯示條件成環：{path}",
+        "each of these fields is only shown if the next one is: {path}",
+    ),
+    "always-required": (
+        "按条件显示的字段不能总是必填，请写入 then",
+        "按條件顯示的欄位不能總是必填，請寫入 then",
+        "a field that is shown on a condition cannot always be required; require it in `then`",
+    ),
+    "follow-closed": (
+        "材料可以后补，但事项不开放容缺受理",
+        "材料可以後補，但事項不開放容缺受理",
+        "the document may follow later, but the item is not open to provisional acceptance",
+    ),
+    "declared-closed": (
+        "材料可以承诺代替，但事项不开放告知承诺",
+        "材料可以承諾代替，但事項不開放告知承諾",
+        "the document may be declared, but the item is not open to commitments",
+    ),
+    "step-unknown": (
+        "步骤 {step} 之后是 {next}，没有这个步骤",
+        "步驟 {step} 之後是 {next}，沒有這個步驟",
+        "{step} leads to {next}, which is not a step",
+    ),
+    "step-unreachable": (
+        "从开始走不到这个步骤：{path}",
+        "從開始走不到這個步驟：{path}",
+        "no way leads from the start to this step: {path}",
+    ),
+    "step-endless": (
+        "从这个步骤走不到结束：{path}",
+        "從這個步驟走不到結束：{path}",
+        "no way leads from this step to an end: {path}",
+    ),
+    "circular": ("循环证明：{path}", "循環證明：{path}", "circular proof: {path}"),
+    "strange": ("奇葩证明：{path}", "奇葩證明：{path}", "strange proof: {path}"),
+    "known": (
+        "奇葩证明：平台已经知道，请标注 x-known: {fact}；问的是别人的，标注 x-known: somebody-else",
+        "奇葩證明：平台已經知道，請標註 x-known: {fact}；問的是別人的，標註 x-known: somebody-else",
+        "strange proof: the platform knows this. Add x-known: {fact}, or x-known: somebody-else for another person",
+    ),
+    "source": ("来源不对：{path}", "來源不對：{path}", "wrong source: {path}"),
+    "paper-differs": (
+        "材料 {paper} 在别处另有说明",
+        "材料 {paper} 在別處另有說明",
+        "another item describes the paper {paper} differently",
+    ),
+    "nowhere": ("（没有任何步骤通往）", "（沒有任何步驟通往）", "(no step leads here)"),
+    "nobody-gives": ("没有任何单位出具", "沒有任何單位出具", "nobody gives it"),
+    "held": (
+        "平台已经掌握，不得要求申请人提交",
+        "平台已經掌握，不得要求申請人提交",
+        "the platform has it already, so applicants must not be asked for it",
+    ),
+    "issued-here": (
+        "平台已由「{item}」（{code}）签发电子结果，不得要求申请人提交",
+        "平台已由「{item}」（{code}）簽發電子結果，不得要求申請人提交",
+        "the platform issues it electronically with {item} ({code}), so applicants must not be asked for it",
+    ),
+    "not-held": ("平台并不掌握", "平台並不掌握", "the platform does not have it"),
+    "no-department": ("没有部门出具", "沒有部門出具", "no department gives it"),
+    "part-unknown": (
+        "{part} 不是本目录中可以申报的事项",
+        "{part} 不是本目錄中可以申報的事項",
+        "{part} is not an item of this catalogue that can be filed here",
+    ),
+    "part-need-unknown": (
+        "{part} 等待 {need}，但 {need} 不在其中",
+        "{part} 等待 {need}，但 {need} 不在其中",
+        "{part} waits for {need}, which is not a part of this item",
+    ),
+    "part-need-open": (
+        "{part} 等待 {need}，但 {need} 不一定办理，条件应当一致",
+        "{part} 等待 {need}，但 {need} 不一定辦理，條件應當一致",
+        "{part} waits for {need}, which is not always filed with it: give both the same condition",
+    ),
+    "part-circle": ("各部分互相等待：{path}", "各部分互相等待：{path}", "these parts wait for each other: {path}"),
+    "part-field-unknown": (
+        "{part} 的表单没有字段 {field}，或者填写了两次",
+        "{part} 的表單沒有欄位 {field}，或者填寫了兩次",
+        "the form of {part} has no field {field}, or it is answered twice",
+    ),
+    "part-field-unanswered": (
+        "{part} 的必填字段 {field} 没有对应的回答",
+        "{part} 的必填欄位 {field} 沒有對應的回答",
+        "{part} requires {field}, but the joint form does not always answer it",
+    ),
+    "part-field-looser": (
+        "{field} 的 {rule} 比 {part} 的 {other} 宽松",
+        "{field} 的 {rule} 比 {part} 的 {other} 寬鬆",
+        "{field} accepts answers that {part} refuses in {other}: {rule}",
+    ),
+    "part-field-unused": (
+        "询问了 {field}，却没有用处",
+        "詢問了 {field}，卻沒有用處",
+        "{field} is asked, but no part uses the answer",
+    ),
+    "part-document": (
+        "{part} 与 {other} 的材料 {document} 代码相同，但不是同一份材料，或者没有共同的文件类型",
+        "{part} 與 {other} 的材料 {document} 代碼相同，但不是同一份材料，或者沒有共同的檔案類型",
+        "{part} and {other} both ask for {document}, but mean different papers or accept no common file type",
+    ),
+    "part-example": (
+        "{part}：{pointer} 不符合 {rule} {value}",
+        "{part}：{pointer} 不符合 {rule} {value}",
+        "{part}: {pointer} does not meet {rule} {value}",
+    ),
+    "item": ("「{name}」（{code}）", "「{name}」（{code}）", "{name} ({code})"),
+    "document": ("需要「{name}」", "需要「{name}」", "needs {name}"),
+    "paper": ("即 {paper}", "即 {paper}", "that is {paper}"),
+}
+
+
+def say(key: str, **values: Any) -> dict[str, str]:
+    """Return the sentence in every language.
+
+    Values that are texts in several languages are inserted in the same language.
+    """
+    return {
+        language: sentence.format(**{name: pick(value, language) for name, value in values.items()})
+        for language, sentence in zip(LANGUAGES, _SENTENCES[key], strict=True)
+    }
+
+
+def say_path(parts: list[dict[str, str]]) -> dict[str, str]:
+    return {language: ARROW.join(pick(part, language) for part in parts) for language in LANGUAGES}
+
+
+def pick(value: Any, language: str) -> str:
+    """Return the text in this language, or in its first language if an imported item lacks this one."""
+    if not isinstance(value, Mapping):
+        return str(value)
+    return str(value.get(language) or value.get(LANGUAGES[0]) or next(iter(value.values()), ""))
+
+
+def fault(item: str, place: str, key: str, **values: Any) -> Fault:
+    said = say(key, **values)
+    return Fault(item, place, said["en"], said)

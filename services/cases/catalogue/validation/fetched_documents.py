@@ -1,0 +1,33 @@
+"""The rules for documents that are fetched from their issuer.
+
+The search must name the document's holder, and the fields that are compared must exist in the form and in the document.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from services.cases.catalogue.evidence_kinds import ID_NUMBER, all_kinds, names_holders
+from services.cases.catalogue.validation.error_messages import say
+
+
+def faults_of(
+    document: Mapping[str, Any], description: Mapping[str, Any], place: str
+) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield what is wrong with the rules for fetching one document.
+
+    The fields that these rules name in the fetched paper are checked only if all accepted papers are described kinds of
+    evidence. A paper that another item issues has the fields of that item's form.
+    """
+    if document.get("keys") and ID_NUMBER not in document["keys"] and not all(map(names_holders, document["proofs"])):
+        yield f"{place}.keys", say("evidence-holder")
+    compared: Mapping[str, str] = document.get("compare", {})
+    for name in sorted(set(compared) - set(description.get("form", {}).get("properties", {}))):
+        yield f"{place}.compare", say("result-field", field=name)
+    kinds = [all_kinds()[paper] for paper in document["proofs"] if paper in all_kinds()]
+    if len(kinds) == len(document["proofs"]):
+        for name in sorted(set(compared.values()) - {field for kind in kinds for field in kind.fields}):
+            yield f"{place}.compare.{name}", say("evidence-field", field=name)
+        for name in sorted(set(document.get("keys", {})) - {key for kind in kinds for key in kind.keys}):
+            yield f"{place}.keys.{name}", say("evidence-field", field=name)

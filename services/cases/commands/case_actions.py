@@ -1,0 +1,208 @@
+"""Actions on a case. Everything that follows from an action is done in the same transaction."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
+from services.cases import store, validation
+from services.cases.case_changes import as_platform
+from services.cases.casework import (
+    applicant_conflicts,
+    awaited_steps,
+    deadline_timers,
+    staff,
+    staff_departure,
+    staff_notifications,
+)
+from services.cases.catalogue.model import ServiceItem
+from services.cases.commands import dependent_parts
+from services.cases.consultations import commands as opinions
+from services.cases.cross_region import filing as cross_region
+from services.cases.declarations import commands as declaring
+from services.cases.declarations import verification
+from services.cases.documents import outstanding
+from services.cases.duplicate_claims.commands import save_corrected
+from services.cases.evidence import commands as evidence
+from services.cases.evidence import form_match, joint_sharing
+from services.cases.partners import withdrawal
+from services.cases.prefilling import commands as prefilling
+from services.cases.reminders import commands as reminders
+from services.cases.results import issuance
+from services.cases.results import queries as result_queries
+from services.cases.results import store as result_store
+from services.cases.results.domain import REVOKED
+from services.cases.results.granted_fields import require_granted
+from services.cases.second_officer.domain import REOPEN
+from services.cases.second_officer.requirement import end_request, require_second_officer
+from services.cases.transaction import Transaction
+from services.cases.views import case_view
+from services.cases.workflow import action_context, action_details, actions, states
+from services.cases.workflow.case import Case, Change
+from services.cases.workflow.permissions import Versions
+from services.cases.workflow.states import COUNTER
+
+
+def act_on_case(
+    tx: Transaction,
+    number: str,
+    action: str,
+    *,
+    note: object = None,
+    form: object = None,
+    details: object = None,
+    versions: Versions = None,
+) -> dict[str, Any]:
+    """Do one action on a case. Its history, events, result and dates change together, or not at all."""
+    text = validation.require_text(note, "/note", validation.MAX_NOTE)
+    asked = action_details.read(details)
+    case, versions = deadline_timers.lock_to_act(tx, number, versions)
+    item = tx.item(case.item, case.item_version)
+    staff.remember(tx)
+    unread = applicant_conflicts.events_unread(tx, case, action, versions)
+    if (text is None and actions.is_in_hand(case, tx.actor, action)) or _is_done(tx, item, case, action, form, unread):
+        # a client that repeats a request after a lost answer sends the old version; RFC 9110, section 13.1.1, lets us
+        # answer that the action is done
+        return case_view(case, tx.catalogue) | staff.told_to_system(case, tx.actor)
+    try:
+        change = actions.act(
+            case,
+            tx.actor,
+            action,
+            at=tx.now,
+            note=text,
+            details=asked,
+            named=outstanding.load_named_first(tx.session, case) if action == "request_correction" else (),
+            versions=applicant_conflicts.versions_read(case, action, versions, unread),
+            procedure=item.procedure,
+            calendar=tx.calendars.of(case.region),
+            rules=tx.rules,
+        )
+        _require_known(tx, change, action, asked, text)
+        if action == "assign":
+            change = staff.assigned_to_colleague(tx, change)
+        if action == REOPEN:
+            require_second_officer(tx, case, REOPEN, is_mistake=True)
+            change = issuance.reopen(tx, item, change)
+        granted = require_granted(tx, case, item, asked) if action == "approve" else {}
+    except (ActionNotAllowed, CorrectionAlreadyRequested) as refusal:
+        named = outstanding.load_named_first(tx.session, case)
+        allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
+        raise type(refusal)(*refusal.args, allowed) from refusal
+    if action == "request_correction":
+        outstanding.require_reason(tx.session, case, asked.missing, text)
+    if action in ("accept", "accept_provisionally"):
+        outstanding.require_seen(tx.session, case, item.description, asked)
+    if states.ACTIONS[action].brings_form:
+        lacking = _lacking(tx, item, case, action, asked, form)
+        change = _take_answer(tx, item, case, change, form, lacking)
+    store.save_change(tx.session, change, text)
+    change = deadline_timers.follow_region(tx, change)
+    _follow(tx, item, change, action, issuance.Said(text, granted, asked.newer))
+    return case_view(change.case, tx.catalogue) | staff.told_to_system(change.case, tx.actor)
+
+
+def _is_done(
+    tx: Transaction, item: ServiceItem, case: Case, action: str, form: object, unread: Sequence[str] | None
+) -> bool:
+    """Return whether the applicant has done this action already, with the same form."""
+    if not applicant_conflicts.is_done(action, unread):
+        return False
+    if action == "finish_step":
+        # if the case waits now, the step that was finished meanwhile is another one
+        return item.procedure.awaited(case.step, case.status) is None
+    return form is None or bool(validation.as_filed(form, item.validator) == store.load_form(tx.session, case.number))
+
+
+def _require_known(
+    tx: Transaction, change: Change, action: str, asked: action_context.Details, note: str | None
+) -> None:
+    """Check the action against data outside the case, such as whether a colleague or an office exists, and whether a
+    requested document is being fetched already.
+
+    If staff ask for a document that was declared, the declaration no longer replaces it.
+    """
+    case = change.case
+    if action == "claim":
+        staff_departure.require_at_work(tx)
+    if action == "withdraw":
+        withdrawal.require_untouched(tx, case)
+    if action == "transfer":
+        cross_region.require_office(case, tx.places)
+    if action == "deliver" and result_store.is_revoked(tx.session, case.number):
+        raise ActionNotAllowed(action, REVOKED)
+    if action == "approve" and change.before and result_queries.rests_on_nothing(tx.session, change.before):
+        raise ActionNotAllowed(action, change.before.status)
+    if asked.missing:
+        evidence.require_not_fetched(tx.session, case.number, {each.document for each in asked.missing})
+    if "missing" in states.ACTIONS[action].details:
+        declaring.demand(tx, case.number, [each.document for each in asked.missing if each.document], note)
+
+
+def _lacking(
+    tx: Transaction, item: ServiceItem, case: Case, action: str, asked: action_context.Details, form: object
+) -> list[Fault]:
+    """Return a fault for everything that staff have asked for and that has not been handed in."""
+    if action == "supply" and tx.actor.channel == COUNTER and asked.seen is None:
+        # programs at a counter have always supplied paper documents without naming them, and that must keep working
+        return []
+    return outstanding.faults_of_answer(tx.session, case.number, item, form, asked.seen or ())
+
+
+def _take_answer(
+    tx: Transaction, item: ServiceItem, case: Case, change: Change, form: Any, lacking: list[Fault]
+) -> Change:
+    """Save the corrected form, if the applicant has sent one. Raise one `InvalidInput` with all faults of the form and
+    everything that is `lacking`.
+
+    Return the change. Its details list the consents that have ended because answers were corrected.
+    """
+    ended: dict[str, str] = {}
+    try:
+        if form is not None:
+            ended = _correct_form(tx, item, case, form)
+    except InvalidInput as error:
+        known = {each["pointer"] for each in error.faults}
+        raise InvalidInput([*error.faults, *(each for each in lacking if each["pointer"] not in known)]) from error
+    if lacking:
+        raise InvalidInput(lacking)
+    return replace(change, details={**change.details, "unused_consents": ended}) if ended else change
+
+
+def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, str]:
+    """Save the corrected form, and return the consents that have ended by this (`fitting.follow_form`). `item` is the
+    version under which the case was filed, not the newest one."""
+    form = validation.as_filed(form, item.validator)
+    validation.require_valid(form, item.validator)
+    ended = form_match.follow_form(tx, item, case, form)
+    save_corrected(tx, case, form)
+    prefilling.note_corrected(tx, case.number, item, form, joint=case.joint)
+    return ended
+
+
+def _follow(tx: Transaction, item: ServiceItem, change: Change, action: str, said: issuance.Said) -> None:
+    """Do everything else that a change of a case causes.
+
+    This concerns results, checks of declarations, other parts of a joint case, reminders, and the next date when
+    something is due.
+    """
+    case = change.case
+    if action == REOPEN and change.before:
+        end_request(tx, change.before)
+        if change.before.decision == "approved":
+            staff_notifications.tell_of_lost_basis(tx, case)
+    staff_notifications.tell(tx.session, change)
+    staff_notifications.tell_of_vain_appointment(tx, change)
+    issuance.follow(tx, item, change, action, said)
+    verification.follow(tx, item, case, action)
+    if dependent_parts.begin_parts(tx, case.joint):
+        # share the evidence with the new parts first: if the case has ended, `evidence.follow` deletes it
+        joint_sharing.share(tx, case.joint, as_platform(change.actor))
+    evidence.follow(tx, case)
+    if change.before and change.before.advisers:
+        opinions.follow(tx, case)
+    reminders.plan(tx, case, item)
+    awaited_steps.announce(tx, change.before, case, item.procedure)
+    deadline_timers.schedule_next(tx, case)

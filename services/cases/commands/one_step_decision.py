@@ -1,0 +1,117 @@
+"""Decides a case in one go: accepts it, and approves or refuses it."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
+from services.cases import store, validation
+from services.cases.casework import deadline_timers, idempotency, staff
+from services.cases.casework.version_conflicts import telling_changes
+from services.cases.commands.case_actions import act_on_case
+from services.cases.documents import outstanding
+from services.cases.results import photos
+from services.cases.results import queries as result_queries
+from services.cases.transaction import Transaction
+from services.cases.workflow import decision_path, roles, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.permissions import ANY_VERSION, Versions, refusal_by_state, require_person, require_version
+from services.cases.workflow.procedure import Procedure
+
+_OF_DECISION: Final = ("with_photo", "newer", "granted")
+
+
+def act_or_decide(
+    tx: Transaction,
+    number: str,
+    action: str,
+    *,
+    note: object = None,
+    form: object = None,
+    details: object = None,
+    versions: Versions = None,
+    idempotency_key: str | None = None,
+) -> dict[str, Any]:
+    """Do one action on a case, or all actions that lead to a decision in one go (`work.deciding.DECISIONS`). If the
+    actor repeats a request that has succeeded, only return the case."""
+    if idempotency.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
+        return present_after(tx, number, action)
+    with telling_changes(tx, versions):
+        if action in decision_path.DECISIONS:
+            return decide_at_once(tx, number, action, note=note, details=details, versions=versions)
+        if action == photos.ASK:
+            return _ask_for_photo(tx, number, note, form, versions)
+        return act_on_case(tx, number, action, note=note, form=form, details=details, versions=versions)
+
+
+def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, versions: Versions) -> dict[str, Any]:
+    """Ask the applicant for the photo of the certificate, and return the case. This changes no status, so it is none of
+    the actions of the state machine."""
+    text = validation.require_text(note, "/note", validation.MAX_NOTE)
+    if form is not None:
+        raise InvalidInput([validation.fault("/form", "additionalProperties", False)])
+    case, versions = deadline_timers.lock_to_act(tx, number, versions)
+    if not roles.parts_in_acts(tx.actor, case):
+        raise roles.refusal_to_stranger(tx.actor, case, photos.ASK)
+    if not roles.may_work_on(tx.actor, case):
+        raise NotPermitted(photos.ASK)
+    if versions is not None and versions != ANY_VERSION and case.sequence not in versions:
+        raise CaseChanged(case.number, case.sequence)
+    staff.remember(tx)
+    try:
+        photos.ask_for_photo(tx, number, text)
+    except ActionNotAllowed as refusal:
+        procedure, named = (
+            tx.item(case.item, case.item_version).procedure,
+            outstanding.load_named_first(tx.session, case),
+        )
+        raise ActionNotAllowed(*refusal.args, result_queries.allowed_actions(tx, case, procedure, named)) from refusal
+    return present_after(tx, number, photos.ASK)
+
+
+def present_after(tx: Transaction, number: str, action: str) -> dict[str, Any]:
+    """Return the case as it is now, as the response to an action that is done."""
+    case = idempotency.present(tx, number)
+    if action != photos.ASK:
+        return case
+    return case | {"photo": photos.list_states(tx, store.load_cases(tx.session, [number]).values()).get(number)}
+
+
+def decide_at_once(
+    tx: Transaction,
+    number: str,
+    name: str,
+    *,
+    note: object = None,
+    details: object = None,
+    versions: Versions = None,
+) -> dict[str, Any]:
+    """Accept a case, and approve or refuse it, in one go.
+
+    `work.deciding.acts_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in
+    the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details` with the
+    acceptance, except those `_OF_DECISION`.
+    """
+    case, versions = deadline_timers.lock_to_act(tx, number, versions)
+    procedure = tx.item(case.item, case.item_version).procedure
+    parts = require_person(tx.actor, case, decision_path.DECISIONS[name])
+    acts = decision_path.acts_to(name, tx.actor, case, procedure)
+    require_version(case, acts[0] if acts else decision_path.DECISIONS[name], versions)
+    if not acts:
+        raise _refusal(tx, case, name, parts, procedure)
+    if "accept" in acts:
+        act_on_case(tx, number, "accept", details=details, versions=ANY_VERSION)
+    said = details if isinstance(details, dict) else {}
+    # an empty `granted` says something, too
+    of_decision = {name: said[name] for name in _OF_DECISION if said.get(name) is not None}
+    return act_on_case(tx, number, acts[-1], note=note, details=of_decision or None, versions=ANY_VERSION)
+
+
+def _refusal(tx: Transaction, case: Case, name: str, parts: list[str], procedure: Procedure) -> Exception:
+    """Return why the case cannot be decided now: a colleague has it, or its status or step does not allow it."""
+    first = "accept" if case.status == states.SUBMITTED else decision_path.DECISIONS[name]
+    refusal = refusal_by_state(tx.actor, case, first, parts, procedure.at(case.department), ())
+    if isinstance(refusal, NotPermitted):
+        return refusal
+    named = outstanding.load_named_first(tx.session, case)
+    return ActionNotAllowed(name, case.status, result_queries.allowed_actions(tx, case, procedure, named))

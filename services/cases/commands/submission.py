@@ -1,0 +1,112 @@
+"""Files a case, from a checked application or from a draft."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from contracts.errors import NotFound
+from services.cases import draft_access, store
+from services.cases.application import Application
+from services.cases.attachments import commands as attachments
+from services.cases.case_changes import require_case
+from services.cases.commands.application_checks import prepare_filing
+from services.cases.declarations import commands as declaring
+from services.cases.documents import from_registries
+from services.cases.drafts import commands as drafts
+from services.cases.drafts import evidence as draft_evidence
+from services.cases.evidence import consent
+from services.cases.evidence.unused_consents import find_unused
+from services.cases.filing import file_case
+from services.cases.idempotency import case_filed_with, is_repeat, require_key, require_repeat
+from services.cases.prefilling import commands as prefilling
+from services.cases.store import Filing
+from services.cases.transaction import Transaction
+from services.cases.views import case_view, unused_view
+from services.cases.workflow.case import Case
+
+
+def submit_case(
+    tx: Transaction, filing: Filing, *, is_whole: bool = False, revision: int | None = None
+) -> dict[str, Any]:
+    """File the case and fetch the documents that the applicant has consented to.
+
+    A repeated request returns the same case. Raise `InvalidInput` for every missing document that is needed for the
+    filing. With `is_whole`, documents that are needed only for the acceptance are demanded, too.
+
+    `revision` is the one of the draft with the same answers, if there is one. Raise `DraftChanged` if there is a newer
+    one.
+    """
+    item, draft = filing.item, filing.draft
+    if draft is None and (draft := draft_access.id_in(filing.idempotency_key)):
+        draft_access.keep_from_beginning(tx.session, draft)
+        if revision is not None:
+            drafts.require_revision(tx.session, draft, filing.applicant, revision)
+    form = json.loads(filing.form)
+    if filing.consents or filing.draft:
+        asked = draft_evidence.list_asked(tx, draft, filing.applicant, item)
+        unused = find_unused(tx, filing.applicant, item, form, filing.consents, asked)
+        filing = replace(filing, unused_consents=unused)
+    filed = file_case(tx, filing, draft)
+    if filed is None:
+        before = require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
+        return _filed_before(tx, before)
+    case, draft = filed
+    # move the files before the draft is deleted, because files of a deleted draft belong to nothing
+    attachments.take_over(tx.session, filing, item.description, draft, number=case.number)
+    if draft_evidence.take_over(tx, draft, filing.applicant, item.code, {case.item: case}):
+        case = require_case(store.load_case(tx.session, case.number), case.number)
+    case = declaring.declare_with_filing(tx, case, filing)
+    drafts.file_draft(tx.session, draft, filing.applicant, item.code)
+    prefilling.note_filed(tx, case.number, item, form)
+    usable = [each for each in filing.consents if each not in filing.unused_consents]
+    there = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
+    attachments.require_documents(
+        tx.session, filing, item.description, number=case.number, is_whole=is_whole, fetched=there
+    )
+    if usable:
+        consent.consent_with_filing(tx, case.number, usable)
+        case = require_case(store.load_case(tx.session, case.number), case.number)
+    return case_view(case, tx.catalogue) | unused_view({case.number: filing.unused_consents})
+
+
+def submit_draft(
+    tx: Transaction,
+    draft_id: str,
+    *,
+    declarations: object = None,
+    consents: Sequence[str] | None = None,
+    seen: Sequence[str] = (),
+    revision: int | None = None,
+    is_whole: bool = True,
+) -> dict[str, Any]:
+    """File a draft as it is and delete it. If it was filed already, return its case.
+
+    `revision` is the one that the applicant has checked. Raise `DraftChanged` if there is a newer one. `seen` are the
+    documents whose originals the clerk at the counter has seen.
+    """
+    key = draft_access.require_id(draft_id)
+    asked = drafts.lock_application(tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen)
+    if asked is None:
+        found = case_filed_with(tx, key)
+        if found is None:
+            raise NotFound("draft", key)
+        return _filed_before(tx, found[0])
+    begun = tx.open_item(asked.item, asked.item_version)
+    return submit_case(tx, prepare_filing(tx.catalogue, tx.actor, asked, tx.places, begun), is_whole=is_whole)
+
+
+def find_filed(tx: Transaction, asked: Application) -> dict[str, Any] | None:
+    """Return the case that the same application filed before.
+
+    This also works if the application would be refused today because its item has changed.
+    """
+    found = case_filed_with(tx, require_key(asked.idempotency_key))
+    return _filed_before(tx, found[0]) if found and is_repeat(tx, asked, *found) else None
+
+
+def _filed_before(tx: Transaction, case: Case) -> dict[str, Any]:
+    unused = store.load_unused_consents(tx.session, case.number)
+    return case_view(case, tx.catalogue) | unused_view({case.number: unused})

@@ -1,0 +1,20 @@
+"""The entrypoints of opinions."""
+
+from __future__ import annotations
+
+from chassis.db.database import Session
+from chassis.db.scheduled_events import Due
+from chassis.runtime.timer import on_due
+from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.consultations import commands, queries
+
+
+class OpinionEntrypoints(CasesBase):
+    get_asking_for_opinion = rpc_in_transaction(queries.get_asking)
+    ask_for_opinion = rpc_in_transaction(commands.ask)
+    give_opinion = rpc_in_transaction(commands.give)
+    end_opinion = rpc_in_transaction(commands.end)
+
+    @on_due(commands.DAY)
+    def on_opinion_day(self, session: Session, due: Due) -> None:
+        commands.pass_day(self.within(session), due)

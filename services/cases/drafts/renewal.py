@@ -1,0 +1,109 @@
+"""Renews a certificate: begins a draft of the same item with the earlier answers, so that only changes have to be
+typed."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from itertools import count
+from typing import Any, Final
+
+from contracts import access
+from contracts.errors import ActionNotAllowed
+from services.cases import access_log, validation
+from services.cases import store as cases
+from services.cases.attachments import store as attachments
+from services.cases.attachments.domain import CLEAN, documents_of
+from services.cases.attachments.views import to_check_view
+from services.cases.catalogue import applicant_facts
+from services.cases.catalogue.model import ServiceItem
+from services.cases.drafts import store as draft_store
+from services.cases.drafts.commands import save_draft
+from services.cases.drafts.domain import Entry, fits
+from services.cases.prefilling.form_fill import Answers, fill
+from services.cases.results import store as results
+from services.cases.results.access import require_own
+from services.cases.results.domain import Content, Result
+from services.cases.results.queries import may_renew
+from services.cases.transaction import Transaction
+from services.cases.workflow import renewal
+from services.cases.workflow.case import Case
+from services.cases.workflow.states import ENDED
+
+_OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_facts.MAIL)
+"""Facts about a person that often change. For these facts, the account is more up to date than an old certificate."""
+
+
+def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
+    """Begin a draft that renews a certificate of the actor, and return `{"draft", "case", "files"}`.
+
+    `files` are the files of the earlier case. The gateway attaches them to the new draft. A repeated call returns the
+    same draft. If that draft was filed, `case` is the number of its case, and no new draft begins unless the case has
+    ended without an approval, or its certificate was taken back.
+
+    `account` is the answer of `identity.get_known_facts`. Raise `NotFound`, `ActionNotAllowed` if the certificate may
+    not be renewed today, `ItemNotOnline` or `TooManyDrafts`.
+    """
+    result, content = require_own(tx, number)
+    _require_renewable(tx, result)
+    offered = tx.catalogue.get_online(result.item)
+    access_log.note_own(tx, result.holder, access.RESULT)
+    draft_store.take_turns(tx.session, result.holder)
+    draft, filed = _draft_of(tx, result)
+    if filed is not None:
+        return {"draft": None, "case": filed.number, "files": []}
+    is_new = draft_store.load(tx.session, tx.seals.drafts, draft, result.holder) is None
+    if is_new:
+        found = _answers(tx, offered, result, content, account or {})
+        answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
+        save_draft(tx, draft, offered.code, answers, 0, sources=sources)
+    return {"draft": draft, "case": None, "files": _files(tx, offered, result) if is_new else []}
+
+
+def _require_renewable(tx: Transaction, result: Result) -> None:
+    if not may_renew(tx, result):
+        raise ActionNotAllowed("renew_certificate", result.status)
+
+
+def _draft_of(tx: Transaction, result: Result) -> tuple[str, Case | None]:
+    """Return the id of the draft that renews this certificate, and the case that was filed with it.
+
+    The id is derived from the certificate, so that pressing the button twice begins only one draft. After a renewal
+    that ended without an approval, or whose certificate was taken back, the next renewal gets another id.
+    """
+    for attempt in count():
+        draft = renewal.draft_of(result.id, attempt)
+        found = cases.load_filed(tx.session, result.holder, draft)
+        filed = found[0] if found else None
+        if filed is None or filed.status not in ENDED:
+            return draft, filed
+        if filed.decision == "approved" and not results.is_over(tx.session, filed.number):
+            return draft, filed
+    raise AssertionError
+
+
+def _answers(
+    tx: Transaction, offered: ServiceItem, result: Result, content: Content, account: Mapping[str, Any]
+) -> Answers:
+    """Return the earlier answers that today's form still asks for. Newer facts from the account replace them."""
+    form: dict[str, Any] = offered.description["form"]
+    answered = cases.load_form(tx.session, result.number)
+    found: Answers = {
+        name: (value, applicant_facts.CERTIFICATE if name in content.fields else applicant_facts.CASE)
+        for name, value in answered.items()
+        if name in form["properties"] and fits(Entry(value, 0, ""), form["properties"][name])
+    }
+    own = list(applicant_facts.of_account(account))
+    if applicant_facts.is_about(applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own):
+        found |= fill(offered, own, {}, _OFTEN_CHANGED)
+    answers = {name: value for name, (value, _) in found.items()}
+    return {name: found[name] for name in found if validation.is_asked(form["properties"][name], answers)}
+
+
+def _files(tx: Transaction, offered: ServiceItem, result: Result) -> list[dict[str, Any]]:
+    """Return the earlier case's files for documents that the applicant still has to hand in today."""
+    documents = documents_of(offered.description)
+    return [
+        to_check_view(file, documents[file.document])
+        for file in attachments.list_of_case(tx.session, tx.seals.files, result.number)
+        if file.status == CLEAN and file.document in documents and documents[file.document].source == "applicant"
+    ]

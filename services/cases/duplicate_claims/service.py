@@ -1,0 +1,25 @@
+"""The entrypoints for cases in which somebody asks for the same thing."""
+
+from __future__ import annotations
+
+from chassis.runtime.timer import timer
+from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.catalogue import cache
+from services.cases.duplicate_claims import commands, queries
+from services.cases.encryption import seals_of
+
+_READ: dict[str, str] = {}
+"""The cases whose answers this process has read (`commands.count_older`)."""
+
+
+class RepeatEntrypoints(CasesBase):
+    get_repeats = rpc_in_transaction(queries.list_typed)
+
+    @timer(interval=300, wakes_on="catalogue_revision")
+    def count_older_answers(self) -> None:
+        """Read the answers of cases that were filed before their item named any, or by the former release."""
+        known = self.catalogue
+        with self.database.transaction() as session:
+            # the catalogue in memory may not have what has just woken this timer
+            catalogue = cache.load(session, known)
+        commands.count_older(self.database, catalogue, seals_of(*self._cases_keys).answers, read=_READ)

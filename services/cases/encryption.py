@@ -1,0 +1,70 @@
+"""The seals for personal data and other text that people have written, and the keyed hashes by which answers are found.
+Each purpose has its own key."""
+
+from __future__ import annotations
+
+import hmac
+from dataclasses import dataclass
+from functools import cache
+from typing import Final
+
+from chassis.crypto.encryption import Seal, derive
+
+DRAFTS: Final = "onehall.cases.drafts"
+FILES: Final = "onehall.cases.files"
+RESULTS: Final = "onehall.cases.results"
+EVIDENCE: Final = "onehall.cases.evidence"
+ADDRESSES: Final = "onehall.cases.addresses"
+QUESTIONS: Final = "onehall.cases.registry-questions"
+"""These constants are the purposes of seals. What is sealed for one purpose can only be unsealed for the same
+purpose."""
+
+_ANSWERS: Final = "onehall.cases.answers"
+
+
+class AnswerHashes:
+    """Makes the hashes by which equal answers are found (`services.cases.duplicate_claims`). They need a key, because a
+    computer could try all numbers of invoices in a moment.
+
+    While ONEHALL_CASES_KEY is being changed, answers are found by the hashes of both keys. `id` says which key makes
+    new ones, but reveals nothing about it.
+    """
+
+    def __init__(self, key: str, other_key: str | None = None) -> None:
+        known = [each for each in (key, other_key) if each]
+        self._keys = {derive(each, f"{_ANSWERS}.id")[:4].hex(): derive(each, _ANSWERS) for each in known}
+        self.ids = tuple(self._keys)
+        self.id = self.ids[0]
+
+    def hash(self, text: str) -> str:
+        return self.hashes(text)[0]
+
+    def hashes(self, text: str) -> list[str]:
+        """Return all hashes under which an answer may be saved."""
+        return [hmac.digest(key, text.encode(), "sha256")[:16].hex() for key in self._keys.values()]
+
+
+@dataclass(frozen=True, slots=True)
+class Seals:
+    drafts: Seal
+    files: Seal
+    results: Seal
+    evidence: Seal
+    addresses: Seal
+    questions: Seal
+    """The seal for questions to registers of evidence."""
+    answers: AnswerHashes
+
+
+@cache
+def seals_of(key: str, other_key: str | None = None) -> Seals:
+    """Return the seals. `other_key` is the next or the former key during a key change."""
+    return Seals(
+        drafts=Seal(key, DRAFTS, other_key),
+        files=Seal(key, FILES, other_key),
+        results=Seal(key, RESULTS, other_key),
+        evidence=Seal(key, EVIDENCE, other_key),
+        addresses=Seal(key, ADDRESSES, other_key),
+        questions=Seal(key, QUESTIONS, other_key),
+        answers=AnswerHashes(key, other_key),
+    )

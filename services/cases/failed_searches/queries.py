@@ -1,0 +1,41 @@
+"""What people search for in vain."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import date
+from typing import Any
+
+from services.cases.catalogue.model import Catalogue
+from services.cases.failed_searches import store
+from services.cases.transaction import Transaction
+
+
+def list_in_vain(tx: Transaction, department: str | None, region: str | None, month: date) -> list[dict[str, Any]]:
+    """Return what was searched ten times or more in a month without a result, the most frequent first.
+
+    A search belongs to the department whose items resemble it most, and otherwise to the front office. It belongs to
+    no region, so the staff of a region's hall get none. Without a department, return the searches of all.
+    """
+    if region:
+        return []
+    front_office = tx.front_office or _with_most_online(tx.catalogue)
+    departments = [department, ""] if department == front_office else [department]
+    found = store.list_most(
+        tx.session, month, [each for each in departments if each is not None] if department else None
+    )
+    return [
+        {
+            "words": row.words,
+            "count": int(row.count),
+            "month_before": row.month_before and int(row.month_before),
+            "year_before": row.year_before and int(row.year_before),
+        }
+        for row in found
+    ]
+
+
+def _with_most_online(catalogue: Catalogue) -> str | None:
+    """Return the department with the most online services, which also gets the messages that fit no other one."""
+    online = Counter(item.department for item in catalogue.search(None).items if item.is_online)
+    return online.most_common(1)[0][0] if online else None

@@ -1,0 +1,28 @@
+"""The timers that save and mask what people have searched for in vain."""
+
+from __future__ import annotations
+
+from chassis.domain.working_days import day_of
+from chassis.runtime.timer import timer
+from chassis.util import clock
+from services.cases.base import CasesBase
+from services.cases.failed_searches import buffer, store
+from services.cases.failed_searches.masking import mask_searches
+
+
+class SearchEntrypoints(CasesBase):
+    @timer(interval=60)
+    def save_searches(self) -> None:
+        if not (taken := buffer.take()):
+            return
+        try:
+            with self.database.transaction() as session:
+                store.add(session, day_of(clock.now()), taken)
+        except Exception:
+            buffer.give_back(taken)
+            raise
+
+    @timer(interval=600, ends_things=True)
+    def mask_searches(self) -> None:
+        """Mask the searches of the day before, soon after midnight."""
+        mask_searches(self.transaction, day_of(clock.now()))

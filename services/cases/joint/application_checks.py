@@ -1,0 +1,136 @@
+"""Checks a joint form as a whole, and the form of each part by its own item."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from contracts.actors import Actor
+from contracts.errors import Fault, InvalidInput
+from services.cases import validation
+from services.cases.application import Application
+from services.cases.attachments import domain as attachment_rules
+from services.cases.attachments import joint_documents
+from services.cases.attachments.domain import declarable
+from services.cases.catalogue.joint_parts import Part as Described
+from services.cases.catalogue.joint_parts import asked_of
+from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.commands.application_checks import require_offered, require_originals
+from services.cases.cross_region.filing import is_foreign
+from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
+from services.cases.declarations.domain import require_codes, require_declarable
+from services.cases.evidence.fetchable_documents import require_consents
+from services.cases.idempotency import digest_of, require_key
+from services.cases.joint_parts.store import Held
+from services.cases.store import Filing
+from services.cases.workflow import roles
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class JointFiling(Filing):
+    """A checked application for a joint item, with the forms of its parts.
+
+    `consents` are documents that may be fetched, but only for parts that are filed at once. `declarations` also count
+    for parts that have to wait for another part.
+    """
+
+    answers: dict[str, Any]
+    parts: tuple[Held, ...]
+    description: dict[str, Any]
+    """The documents that the applicant hands in for all parts together."""
+    foreign: frozenset[str]
+    """The parts that are decided in another region than the one where the counter is."""
+
+
+def prepare(
+    catalogue: Catalogue,
+    actor: Actor,
+    wanted: Application,
+    places: Places = EVERYWHERE_ONE_REGION,
+    begun: ServiceItem | None = None,
+) -> JointFiling:
+    """Check an application for a joint item: the joint form as a whole, and the form of each part.
+
+    Every fault names the field of the joint form where it comes from.
+    """
+    applicant = roles.applicant_of(actor)
+    offered = require_offered(catalogue, actor, wanted, begun, is_joint=True)
+    form = validation.as_filed(wanted.form, offered.validator)
+    canonical = validation.require_valid(form, offered.validator)
+    assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
+    asked = asked_of(offered.parts, form)
+    items = [_require_open(catalogue, actor, part.item) for part in asked]
+    named = attachment_rules.require_named(wanted.documents)
+    description = {"code": offered.code} | joint_documents.for_filing(items)
+    declared = _require_declarable(catalogue, offered, description, wanted.declarations)
+    foreign = frozenset(each.code for each in items if is_foreign(each, applicant.counter, places))
+    held = _held(asked, items, form)
+    seen = require_originals(applicant, description, wanted.seen)
+    return JointFiling(
+        item=offered,
+        applicant=applicant.subject,
+        by=applicant,
+        form=canonical,
+        answers=form,
+        parts=_with_originals(held, description, seen),
+        idempotency_key=require_key(wanted.idempotency_key),
+        request_digest=digest_of(offered.code, canonical, named, wanted.consents, require_codes(wanted.declarations)),
+        description=description,
+        documents=named,
+        consents=require_consents(wanted.consents),
+        declarations=declared,
+        foreign=foreign,
+        draft=wanted.draft,
+    )
+
+
+def _with_originals(parts: list[Held], description: dict[str, Any], seen: Sequence[str]) -> tuple[Held, ...]:
+    """Add to each part the documents that it asks for and whose originals the clerk has at the counter."""
+    asked = {each["code"]: {part["item"] for part in each["items"]} for each in description["documents"]}
+    return tuple(part._replace(seen=[code for code in seen if part.item in asked[code]]) for part in parts)
+
+
+def _require_declarable(
+    catalogue: Catalogue, offered: ServiceItem, description: dict[str, Any], declarations: object
+) -> tuple[str, ...]:
+    """Return the declarations for the parts that are filed with these answers.
+
+    The form also offers declarations for other parts. If they are ticked, they are ignored.
+    """
+    known, whole = declarable(description), declarable(joint_documents.described(catalogue, offered))
+    codes = require_declarable(list(dict.fromkeys([*known, *whole])), declarations)
+    return tuple(code for code in codes if code in known)
+
+
+def _require_open(catalogue: Catalogue, actor: Actor, code: str) -> ServiceItem:
+    item = catalogue.get_online(code)
+    roles.require_assurance(actor, item.assurance)
+    return item
+
+
+def _held(parts: list[Described], items: list[ServiceItem], form: dict[str, Any]) -> list[Held]:
+    held, faults, codes = [], [], {part.item for part in parts}
+    for part, item in zip(parts, items, strict=True):
+        own = validation.as_meant(part.form_of(form, item.description["form"]), item.validator)
+        try:
+            canonical = validation.require_valid(own, item.validator)
+        except InvalidInput as error:
+            faults += [_at_its_field(part, fault) for fault in error.faults]
+        else:
+            held.append(Held(item.code, item.version, [need for need in part.needs if need in codes], canonical))
+    if faults:
+        raise InvalidInput(list(_without_doubles(faults))[: validation.MAX_FAULTS])
+    return held
+
+
+def _at_its_field(part: Described, fault: Fault) -> Fault:
+    field = fault["pointer"].removeprefix("/form/")
+    source = part.fields.get(field)
+    pointer = f"/form/{source}" if source else f"/parts/{part.item}{fault['pointer']}"
+    return Fault(pointer=pointer, rule=fault["rule"], value=fault["value"])
+
+
+def _without_doubles(faults: list[Fault]) -> Iterator[Fault]:
+    """Return the faults without duplicates, because two parts with the same question report the same fault."""
+    yield from {(each["pointer"], each["rule"]): each for each in faults}.values()

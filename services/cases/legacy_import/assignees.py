@@ -1,0 +1,30 @@
+"""Gives a case to the officer who had it in the former system."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.cases.casework import staff
+from services.cases.legacy_import import value_parsers
+from services.cases.legacy_import.conversion import Taken
+from services.cases.transaction import Transaction
+
+
+class Assignees:
+    """Finds officers by name or user name, with one statement for each department and region."""
+
+    def __init__(self, tx: Transaction) -> None:
+        self._tx = tx
+        self._officers: dict[tuple[str, str], list[staff.Officer]] = {}
+
+    def assign(self, taken: Taken) -> Taken:
+        """Return the case with its assignee, if exactly one officer who may work on it has this name."""
+        name, office = taken.former.assignee, (taken.case.handled_by, taken.case.region)
+        if name is None:
+            return taken
+        if office not in self._officers:
+            self._officers[office] = staff.list_officers(self._tx, *office)
+        found = [
+            each for each in self._officers[office] if name in (value_parsers.name(each.name or ""), each.username)
+        ]
+        return replace(taken, case=replace(taken.case, assignee=found[0].subject)) if len(found) == 1 else taken

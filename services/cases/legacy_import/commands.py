@@ -1,0 +1,165 @@
+"""Takes over running cases, some hundreds in one transaction. A repeated run returns the same cases and creates no
+duplicates."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Final, NamedTuple
+
+from chassis.messaging import outbox
+from contracts.actors import SYSTEM
+from contracts.errors import InvalidInput
+from contracts.events import CaseTakenOver
+from services.cases.case_number import filing_day
+from services.cases.casework import deadline_timers
+from services.cases.duplicate_claims.commands import count_filed
+from services.cases.legacy_import import contacts, store
+from services.cases.legacy_import.assignees import Assignees
+from services.cases.legacy_import.conversion import Taken, take
+from services.cases.legacy_import.form_answers import answers_of
+from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.references import store as references
+from services.cases.references.domain import MAX_LENGTH, require_reference
+from services.cases.references.store import Reference
+from services.cases.reminders import commands as reminders
+from services.cases.transaction import Transaction
+from services.cases.workflow.case import Case
+
+AT_ONCE: Final = 200
+"""How many cases one transaction takes over. Nobody else waits for it long."""
+
+
+_NUMBERS: Final = {
+    True: "project_no contains an ID number, which lists and messages would show",
+    False: f"project_no must have letters or digits, no line break, and {MAX_LENGTH} characters at most",
+}
+"""The error messages for an invalid `project_no`. The key says whether it contains an ID number."""
+_SAME_OR_OTHER: Final = "If it is the same case, remove this row. Only if it is not, give it another number"
+
+
+class Pair(NamedTuple):
+    """The number of a case in the former system, and its number here."""
+
+    former: str
+    number: str
+
+
+@dataclass(frozen=True, slots=True)
+class Batch:
+    """What has become of some cases. Each is `new`, was `known` from an earlier run, or has `failed` with faults."""
+
+    new: list[Taken] = field(default_factory=list)
+    known: list[Pair] = field(default_factory=list)
+    failed: list[tuple[FormerCase, list[str]]] = field(default_factory=list)
+
+
+Accounts = Mapping[str, Collection[str]]
+"""The accounts that the applicant of each case has here, by the former number."""
+
+
+def prepare(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts) -> Batch:
+    """Make the new cases, without saving anything."""
+    batch, assignees = Batch(), Assignees(tx)
+    for former in _list_new(tx, cases, accounts, batch):
+        faults = _faults_of_number(tx, former)
+        form = answers_of(former, faults)
+        if faults:
+            batch.failed.append((former, faults))
+        else:
+            gaps, calendar = former.item.list_unanswered(form), tx.calendars.of(former.item.region)
+            batch.new.append(assignees.assign(take(former, form, gaps, calendar, tx.rules, tx.now)))
+    return batch
+
+
+def _list_new(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts, batch: Batch) -> list[FormerCase]:
+    """Return the cases that are not here yet. Add the others to `batch`, and those whose number is in use."""
+    stored = _load_stored(tx, cases)
+    new = []
+    for former in cases:
+        department, theirs = former.item.department, accounts[former.number]
+        found = [stored[department, each] for each in (former.number, *former.aliases) if (department, each) in stored]
+        closest = min(found, key=lambda each: len(_list_differences(each, former, theirs)), default=None)
+        differences = _list_differences(closest, former, theirs) if closest else []
+        # a number that is only similar may be that of an unrelated case. With one difference, it is a corrected row
+        if closest is None or (len(differences) > 1 and (department, former.number) not in stored):
+            new.append(former)
+        elif differences:
+            reason = f"project_no {former.number} belongs to another case here, {closest.number}"
+            batch.failed.append((former, [f"{reason}, {', '.join(differences)}. {_SAME_OR_OTHER}"]))
+        else:
+            batch.known.append(Pair(former.number, closest.number))
+    return new
+
+
+def _load_stored(tx: Transaction, cases: Sequence[FormerCase]) -> dict[tuple[str, str], store.Known]:
+    """Return the cases that have the numbers of these, by department and former number."""
+    asked: dict[str, list[str]] = {}
+    for former in cases:
+        asked.setdefault(former.item.department, []).extend((former.number, *former.aliases))
+    numbers = {
+        (owner, reference): number
+        for owner, theirs in asked.items()
+        for reference, number in references.load(tx.session, owner, theirs).items()
+    }
+    known = store.load_known(tx.session, numbers.values()) if numbers else {}
+    return {key: known[number] for key, number in numbers.items()}
+
+
+def _list_differences(known: store.Known, former: FormerCase, accounts: Collection[str]) -> list[str]:
+    # only the day counts: a spreadsheet that saves a text file drops the seconds, or the time that a format hides
+    day = filing_day(known.submitted_at)
+    differs = {
+        "of a person with another name or ID number": known.applicant not in accounts,
+        f"for the service {known.item}": known.item != former.item.code,
+        f"applied for on {day}": day != filing_day(former.submitted_at),
+    }
+    return [text for text, is_different in differs.items() if is_different]
+
+
+def _faults_of_number(tx: Transaction, former: FormerCase) -> list[str]:
+    try:
+        require_reference(former.number, filing_day(tx.now), [former.document])
+    except InvalidInput as wrong:
+        return [_NUMBERS[fault["rule"] == "not"] for fault in wrong.faults]
+    return []
+
+
+def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]) -> Batch:
+    """Save these cases for these accounts. A case that another run has just taken over stays as it is.
+
+    Each case begins with one event that causes no notification. It starts the sequence that later events of the case
+    continue.
+    """
+    store.take_turns(tx.session)
+    batch, both = Batch(), list(zip(ready, applicants, strict=True))
+    accounts = {each.former.number: [applicant] for each, applicant in both}
+    missing = {former.number for former in _list_new(tx, [each.former for each in ready], accounts, batch)}
+    new = [(each, applicant) for each, applicant in both if each.former.number in missing]
+    numbers = store.next_numbers(tx.session, [filing_day(each.case.submitted_at) for each, _ in new])
+    saved = [
+        replace(each, case=_numbered(each.case, number, applicant))
+        for (each, applicant), number in zip(new, numbers, strict=True)
+    ]
+    if saved:
+        store.insert_all(tx.session, saved)
+    references.add(tx.session, [_reference(each) for each in saved], tx.now)
+    contacts.keep(tx, [each.former for each in saved], [(each.former.number, each.case.number) for each in saved])
+    for each in saved:
+        case = each.case
+        count_filed(tx, case, json.dumps(each.form))
+        outbox.add(tx.session, case.event(CaseTakenOver), sequence=1, actor=SYSTEM)
+        reminders.plan(tx, case, each.former.item)
+        deadline_timers.schedule_next(tx, case)
+    return replace(batch, new=saved)
+
+
+def _numbered(case: Case, number: str, applicant: str) -> Case:
+    # nobody may work on their own case
+    assignee = None if case.assignee == applicant else case.assignee
+    return replace(case, number=number, applicant=applicant, assignee=assignee)
+
+
+def _reference(taken: Taken) -> Reference:
+    return Reference(taken.case.department, taken.former.number, taken.case.number)

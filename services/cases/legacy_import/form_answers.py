@@ -1,0 +1,78 @@
+"""Builds the form of a case from the data of a former system. That system asked other questions, so answers may be
+missing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+
+from chassis.domain.working_days import day_of
+from contracts.identity_documents import birth_date, recognized
+from services.cases import validation
+from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known
+from services.cases.catalogue.data_import.cells import plain_code, word
+from services.cases.legacy_import import value_parsers
+from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.placeholders import is_no_answer
+from services.cases.prefilling.form_fill import fill, fitting
+
+_SOURCE: Final = "former-system"
+_YES: Final = ("是", "有", "true", "1", "yes", "y")
+_NO: Final = ("否", "无", "false", "0", "no", "n")
+
+
+def answers_of(former: FormerCase, faults: list[str]) -> dict[str, Any]:
+    """Return the answers that the item's form accepts. Add to `faults` what the files say and the form refuses."""
+    item, given = former.item, dict[str, Any]()
+    fields: Mapping[str, Any] = item.description["form"]["properties"]
+    for name, said in former.answers.items():
+        if name not in fields:
+            faults.append(f"form.{name}: {item.code} has no such field. Its fields are {', '.join(fields)}")
+            continue
+        if _is_date(fields[name], said) and is_no_answer(said, is_birth="birth" in name):
+            continue
+        found = fitting(item, name, _meant(fields[name], said))
+        if found is None:
+            faults.append(f"form.{name}: {item.code} does not accept this answer{_choices(fields[name])}")
+        else:
+            given |= found
+    known = Known(_SOURCE, dict(_facts(former)))
+    filled = {name: value for name, (value, _) in fill(item, [known], given, None).items()}
+    return validation.only_asked(filled | given, item.validator)
+
+
+def _facts(former: FormerCase) -> Iterator[tuple[str, Any]]:
+    said = former.row.values
+    yield NAME, former.name
+    yield ID_NUMBER, former.document
+    document = recognized(former.document)
+    if document and (born := birth_date(*document)):
+        yield BIRTH_DATE, born.isoformat()
+    # the phone may be that of somebody who has applied for the applicant
+    if "contact_mobile" in said and value_parsers.name(str(said.get("contact_name", former.name))) == former.name:
+        yield PHONE, plain_code(str(said["contact_mobile"]))
+    if "address" in said:
+        yield POSTAL_ADDRESS, said["address"]
+
+
+def _is_date(field: Mapping[str, Any], value: object) -> bool:
+    return field.get("format") == "date" and isinstance(value, str)
+
+
+def _meant(field: Mapping[str, Any], said: Any) -> Any:
+    """Return the answer for a word that the form shows for it, such as `female` for 女."""
+    if not isinstance(said, str):
+        return said
+    if _is_date(field, said) and (at := value_parsers.moment(said)):
+        return day_of(at).isoformat()
+    if field.get(MARK) in (PHONE, ID_NUMBER):
+        return plain_code(said)
+    if field.get("type") == "boolean":
+        return True if said.casefold() in _YES else False if said.casefold() in _NO else said
+    labels: Mapping[str, Mapping[str, str]] = field.get("x-labels", {})
+    return next((code for code, names in labels.items() if word(said) in map(word, names.values())), said)
+
+
+def _choices(field: Mapping[str, Any]) -> str:
+    choices = field.get("enum")
+    return f"; explain their words in `values`: {', '.join(map(str, choices))}" if choices else ""

@@ -1,0 +1,98 @@
+"""Saves cases that were taken over. The number of statements does not grow with the number of cases."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import fields
+from datetime import date, datetime
+from typing import Any, Final, NamedTuple
+
+from sqlalchemy import insert, text
+
+from chassis.db.database import Session
+from contracts.actors import SYSTEM_SUBJECT
+from services.cases.legacy_import.conversion import Taken
+from services.cases.store import case_history, cases
+from services.cases.workflow.case import Case
+from services.cases.workflow.states import CITIZEN, OFFICER
+
+_TAKE_TURNS: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('taking over', 0))")
+_NUMBERS: Final = text(
+    "SELECT next_case_number(day) FROM unnest(CAST(:days AS date[])) WITH ORDINALITY AS filed (day, place)"
+    " ORDER BY place"
+)
+_KNOWN: Final = text(
+    "SELECT number, item, submitted_at, applicant FROM cases WHERE number = ANY (CAST(:numbers AS text[]))"
+)
+# without words: the service makes the index of notes, which takes longer than saving them
+_ADD_NOTE: Final = text(
+    "INSERT INTO case_notes (number, at, author, role, department, text)"
+    " VALUES (:number, :at, :author, :role, :department, :text)"
+)
+_FIELDS: Final = tuple(field.name for field in fields(Case))
+
+
+class Known(NamedTuple):
+    """What identifies a case that is here already."""
+
+    number: str
+    item: str
+    submitted_at: datetime
+    applicant: str
+
+
+def take_turns(session: Session) -> None:
+    """Let only one transaction at a time take over cases."""
+    session.execute(_TAKE_TURNS)
+
+
+def next_numbers(session: Session, days: Sequence[date]) -> list[str]:
+    """Return new case numbers for cases that were filed on these days."""
+    return list(session.execute(_NUMBERS, {"days": list(days)}).scalars())
+
+
+def load_known(session: Session, numbers: Collection[str]) -> dict[str, Known]:
+    return {row.number: Known(*row) for row in session.execute(_KNOWN, {"numbers": list(numbers)})}
+
+
+def insert_all(session: Session, taken: Sequence[Taken]) -> None:
+    """Save cases that have their numbers and applicants, with their history and notes."""
+    session.execute(insert(cases), [_row(each) for each in taken])
+    session.execute(insert(case_history), [entry for each in taken for entry in _history(each)])
+    add_notes(session, taken)
+
+
+def add_notes(session: Session, taken: Sequence[Taken]) -> None:
+    notes = [note for each in taken for note in _notes(each)]
+    if notes:
+        session.execute(_ADD_NOTE, notes)
+
+
+def _row(taken: Taken) -> dict[str, Any]:
+    values = {name: getattr(taken.case, name) for name in _FIELDS}
+    return values | {"form": dict(taken.form), "idempotency_key": None, "request_digest": b""}
+
+
+def _history(taken: Taken) -> list[Mapping[str, Any]]:
+    case, first = taken.case, 2 - len(taken.history)
+    return [
+        {
+            "number": case.number,
+            "sequence": sequence,
+            "at": entry.at,
+            "event": entry.event,
+            "channel": case.channel if entry.actor == CITIZEN else "web",
+            "actor": entry.actor,
+            "actor_subject": case.applicant if entry.actor == CITIZEN else SYSTEM_SUBJECT,
+            "note": entry.note,
+            "details": dict(entry.details) if entry.details else None,
+            "hall": None,
+        }
+        for sequence, entry in enumerate(taken.history, first)
+    ]
+
+
+def _notes(taken: Taken) -> list[Mapping[str, Any]]:
+    case = taken.case
+    common = {"number": case.number, "author": SYSTEM_SUBJECT, "role": OFFICER, "department": case.department}
+    return [common | {"at": note.at, "text": note.text} for note in taken.notes]

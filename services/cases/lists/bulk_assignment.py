@@ -1,0 +1,121 @@
+"""Assigns many cases at once, to one colleague or evenly to several."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from services.cases import store
+from services.cases.case_number import is_case_number
+from services.cases.casework import staff, staff_notifications
+from services.cases.lists import officers, worklist
+from services.cases.transaction import Transaction
+from services.cases.validation import fault
+from services.cases.workflow import actions
+from services.cases.workflow.action_context import NO_DETAILS, Details
+from services.cases.workflow.case import Case, Change
+from services.cases.workflow.permissions import ANY_VERSION, Versions
+
+MOST: Final = 100
+"""The largest number of cases that one command may lock."""
+MOST_COLLEAGUES: Final = 20
+
+
+def assign_cases(
+    tx: Transaction, to: object, cases: object = None, among: Mapping[str, Any] | None = None
+) -> dict[str, Any]:
+    """Assign many cases to one or several colleagues.
+
+    Each case gets its own entry in the history, and each colleague is told once.
+
+    `cases` maps at most `MOST` numbers to the versions that the officer has read. Without `cases`, the cases of a
+    worklist are assigned. `among` has the `shown`, `assigned` and `cursor` of this list, as in `worklist.list_work`. If
+    it has more than `MOST` cases, `next` in the result is the cursor for the next call.
+
+    `given` in the result has the number of cases for each colleague. `left` has the cases that were not assigned,
+    because somebody has changed or is changing them, or because none of the colleagues may take them. A case that one
+    of the colleagues had already is in neither.
+    """
+    worklist.require_officer(tx.actor)
+    colleagues = _read_colleagues(to)
+    staff.remember(tx)
+    officers.require_officers(tx, colleagues)
+    following = None
+    if cases is None:
+        numbers, following = worklist.list_numbers(tx, among or {}, MOST)
+        versions: dict[str, Versions] = dict.fromkeys(numbers, ANY_VERSION)
+    else:
+        versions = _read_cases(cases)
+    takers = staff.list_takers(tx, versions, colleagues)
+    given: dict[str, list[Change]] = {each: [] for each in colleagues}
+    left = []
+    for number, read in versions.items():
+        # do not wait for a case that somebody works on, because all other cases would stay locked meanwhile
+        case = store.lock_case_at_once(tx.session, number)
+        if case is not None and case.assignee in given:
+            continue
+        # take the colleague who has been given the fewest cases so far
+        possible = (each for each in colleagues if each in takers[number])
+        taker = min(possible, key=lambda each: len(given[each]), default=None)
+        is_system = takers[number].get(taker or "", False)
+        change = _assign(tx, case, taker, read, is_system) if case is not None and taker is not None else None
+        if taker is None or change is None:
+            left.append(number)
+        else:
+            given[taker].append(change)
+    for account, changes in given.items():
+        staff_notifications.tell_of_several(tx.session, account, changes)
+    return {"given": {account: len(changes) for account, changes in given.items()}, "left": left, "next": following}
+
+
+def _assign(tx: Transaction, case: Case, taker: str, read: Versions, is_system: bool) -> Change | None:
+    """Assign the case to `taker`, an officer or a department's system. Return the change, or None if the case could not
+    be assigned."""
+    change = change_by(tx, case, "assign", Details(to=taker), read)
+    if change is not None:
+        change = staff.with_system(change) if is_system else change
+        store.save_change(tx.session, change)
+    return change
+
+
+def change_by(
+    tx: Transaction, case: Case, action: str, details: Details = NO_DETAILS, read: Versions = ANY_VERSION
+) -> Change | None:
+    """Return the change that an action makes on one of many cases, or None if it is not possible there. The caller
+    saves it."""
+    try:
+        return actions.act(
+            case,
+            tx.actor,
+            action,
+            at=tx.now,
+            note=None,
+            details=details,
+            versions=read,
+            procedure=tx.item(case.item, case.item_version).procedure,
+            calendar=tx.calendars.of(case.region),
+            rules=tx.rules,
+        )
+    except (ActionNotAllowed, CaseChanged, NotFound, NotPermitted):
+        return None
+
+
+def _read_colleagues(to: object) -> list[str]:
+    if not isinstance(to, list) or not all(isinstance(each, str) and each for each in to):
+        raise InvalidInput([fault("/to", "type", "array")])
+    if not to:
+        raise InvalidInput([fault("/to", "required", True)])
+    if len(to) > MOST_COLLEAGUES:
+        raise InvalidInput([fault("/to", "maxItems", MOST_COLLEAGUES)])
+    return list(dict.fromkeys(to))
+
+
+def _read_cases(cases: object) -> dict[str, Versions]:
+    if not isinstance(cases, Mapping) or not cases:
+        raise InvalidInput([fault("/cases", "required", True)])
+    if len(cases) > MOST:
+        raise InvalidInput([fault("/cases", "maxItems", MOST)])
+    if not all(is_case_number(number) and type(version) is int for number, version in cases.items()):
+        raise InvalidInput([fault("/cases", "format", "case-number")])
+    return {number: [version] for number, version in sorted(cases.items())}

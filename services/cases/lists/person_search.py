@@ -1,0 +1,66 @@
+"""Lists one person's cases, if the member of staff may see them. The service `identity` finds the person."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.domain.region_filter import in_area
+from chassis.util.pagination import MAX_LIMIT
+from contracts.errors import InvalidInput, NotPermitted
+from contracts.regions import area_of
+from services.cases import validation
+from services.cases.joint import queries as joint
+from services.cases.lists.number_search import find_cases
+from services.cases.progress.codes import ProgressKeys
+from services.cases.transaction import Transaction
+from services.cases.views import case_view
+from services.cases.workflow import roles, states
+from services.cases.workflow.case import Case
+
+_COLUMNS: Final = ", ".join(field.name for field in fields(Case))
+_SEEN: Final = (
+    f"(CAST(:department AS text) IS NULL OR department = :department OR handler = :department) AND {in_area()}"
+)
+# the newest cases first. Those of each account are found with the applicant's index
+_OF_PERSON: Final = text(
+    f"""
+    SELECT {_COLUMNS} FROM cases WHERE number IN (
+        SELECT theirs.number FROM unnest(CAST(:applicants AS text[])) AS person (account), LATERAL (
+            SELECT number FROM cases WHERE applicant = account AND {_SEEN} ORDER BY number DESC LIMIT :limit
+        ) AS theirs
+        UNION SELECT number FROM cases WHERE number = ANY (CAST(:numbers AS text[])) AND {_SEEN}
+    )
+    ORDER BY number DESC LIMIT :limit
+    """  # noqa: S608
+)
+
+
+def list_cases_of(
+    tx: Transaction, applicant: object, reference: str | None = None, keys: ProgressKeys | None = None
+) -> dict[str, Any]:
+    """Return `{"items", "is_whole"}` with the newest cases, `MAX_LIMIT` at most.
+
+    `applicant` is the person's account, or a list of them. With a `reference`, the result also has the cases that
+    somebody may mean by this number or code (`lists.numbers`).
+
+    Clerks see the cases of every department. Officers see cases of their own department and cases that were passed to
+    it; at a region's hall, only those of that region. Raise `NotPermitted` for anybody who is not staff.
+    """
+    if not roles.is_staff(tx.actor):
+        raise NotPermitted("list_cases_of")
+    applicants = [applicant] if isinstance(applicant, str) else applicant
+    if not isinstance(applicants, list) or not all(isinstance(each, str) and each for each in applicants):
+        raise InvalidInput([validation.fault("/applicant", "type", "string")])
+    department = None if tx.actor.has_role(states.CLERK) else tx.actor.department or ""
+    area = area_of(tx.actor) if department is not None else None
+    numbers = find_cases(tx, keys, reference, department) if reference else []
+    values: dict[str, Any] = {"applicants": applicants, "numbers": numbers, "department": department, "area": area}
+    values["limit"] = MAX_LIMIT + 1
+    rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
+    shown = rows[:MAX_LIMIT]
+    joint_views = joint.brief_views(tx, shown)
+    items = [case_view(case, tx.catalogue) | {"joint_case": joint_views.get(case.joint or "")} for case in shown]
+    return {"items": items, "is_whole": len(rows) <= MAX_LIMIT}

@@ -1,0 +1,86 @@
+"""The order of the worklist: first today's appointments, then what else the officer can do now, then what colleagues or
+a system of the department do, and last what waits for the applicant or for others.
+
+Each of these groups is in the order of the time limits. A case that waits keeps the day of its limit, so it would
+otherwise be at the top of the list.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date
+from typing import Final, NamedTuple
+
+from services.cases.workflow.case import Case
+from services.cases.workflow.states import AWAITS_APPLICANT, OPEN, RUNNING
+
+TODAY, MINE, COLLEAGUES, WAITING = range(4)
+
+
+def _status_in(statuses: Iterable[str]) -> str:
+    listed = ", ".join(f"'{status}'" for status in statuses)
+    return f"status IN ({listed})"
+
+
+_GOES_ON: Final = f"{_status_in(RUNNING)} AND (clock_from IS NOT NULL OR due_on IS NULL)"
+_WAITS: Final = _status_in([status for status in OPEN if status not in RUNNING])
+_FOR_ME: Final = "(assignee IS NULL OR assignee = :me)"
+# only suspended cases have an appointment. An officer has to resume the case after it, so it stays here until then.
+# `IS NOT NULL` tells PostgreSQL that there are few, so that it reads their index
+_APPOINTED: Final = f"appointment_on IS NOT NULL AND appointment_on <= :today AND {_FOR_ME}"
+CONDITIONS: Final = (
+    (TODAY, _APPOINTED),
+    (MINE, f"{_GOES_ON} AND {_FOR_ME}"),
+    (COLLEAGUES, f"{_GOES_ON} AND assignee <> :me"),
+    # the indexes of open cases do not have the appointments, and there are few
+    (WAITING, f"{_WAITS} AND number NOT IN (SELECT number FROM cases WHERE {_APPOINTED})"),  # noqa: S608 - our own text
+    # these are in another index than the others that wait
+    (WAITING, AWAITS_APPLICANT),
+)
+"""The groups, each with an SQL condition for its cases."""
+OF_CASE: Final = (
+    f"CASE WHEN {_APPOINTED} THEN {TODAY} WHEN {_WAITS} OR {AWAITS_APPLICANT} THEN {WAITING}"
+    f" WHEN assignee <> :me THEN {COLLEAGUES} ELSE {MINE} END"
+)
+"""The SQL expression for the group of a case."""
+
+_YEARS: Final = 1_200
+"""A cursor encodes the group in its date, by adding this many years for each group. It is a multiple of 400, so leap
+years stay leap years."""
+_FIRST_YEAR: Final = 1_800
+_NO_LIMIT: Final = date(_FIRST_YEAR + _YEARS - 1, 12, 31)
+
+
+class Place(NamedTuple):
+    """The position of a case in the worklist."""
+
+    turn: int = TODAY
+    due_on: date | None = None
+    number: str = ""
+
+    def __str__(self) -> str:
+        # the day says the group, too: replicas of the former release read a day and a number here
+        day = self.due_on or _NO_LIMIT
+        return f"{day.replace(year=day.year + self.turn * _YEARS).isoformat()} {self.number}"
+
+
+def read(key: str | None) -> Place:
+    """Read a position from the text that it has in a cursor."""
+    if key is None:
+        return Place()
+    said, _, number = key.partition(" ")
+    # the former release leaves out the day of a case without a time limit
+    day = date.fromisoformat(said) if said else _NO_LIMIT
+    turn = min(max((day.year - _FIRST_YEAR) // _YEARS, TODAY), WAITING)
+    day = day.replace(year=day.year - turn * _YEARS)
+    return Place(turn, None if day == _NO_LIMIT else day, number)
+
+
+def turn_of(case: Case, me: str, today: date) -> int:
+    """Return the group of a case in the worklist of the officer `me`."""
+    is_for_me = case.assignee in (None, me)
+    if is_for_me and case.appointment_on and case.appointment_on <= today:
+        return TODAY
+    if case.status not in RUNNING or case.awaits_applicant:
+        return WAITING
+    return MINE if is_for_me else COLLEAGUES

@@ -1,0 +1,91 @@
+"""Gives people their own data in full: forms and histories of cases, drafts, and waiting parts of joint cases."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from sqlalchemy import select
+
+from chassis.util.pagination import decode, page, require_limit
+from contracts.actors import Actor
+from contracts.errors import NotPermitted
+from services.cases import store
+from services.cases.case_number import is_case_number
+from services.cases.drafts import store as draft_store
+from services.cases.drafts.domain import MOST_DRAFTS
+from services.cases.drafts.views import listed_view
+from services.cases.evidence.draft_cleanup import end_of_drafts
+from services.cases.joint_parts import store as joint
+from services.cases.overview import store as overview
+from services.cases.transaction import Transaction
+from services.cases.views import case_view, entry_view
+from services.cases.workflow import roles
+
+MOST_WAITING: Final = 500
+
+
+def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
+    """List all drafts of the caller with their answers.
+
+    There is no paging, because there are at most `MOST_DRAFTS`. Raise `NotPermitted` for programs and for anybody who
+    acts for somebody else.
+    """
+    _require_themselves(tx.actor)
+    return [
+        listed_view(draft, tx) | {"form": draft.form, "left_over": dict(draft.left_over), "is_lost": draft.is_lost}
+        for draft in draft_store.list_whole(tx.session, tx.seals.drafts, tx.actor.subject, MOST_DRAFTS)
+    ]
+
+
+def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
+    """List the parts of the caller's joint cases that have not begun, with their forms.
+
+    Raise `NotPermitted` for programs and for anybody who acts for somebody else.
+    """
+    _require_themselves(tx.actor)
+    return [
+        dict(row._mapping, item_name=tx.catalogue.name_of(row.item))
+        for row in joint.list_held(tx.session, tx.actor.subject, MOST_WAITING)
+    ]
+
+
+def discard_own_drafts(tx: Transaction) -> None:
+    """Delete all drafts of a person whose account is closed, and the list of offers that they do not want to see.
+
+    Raise `NotPermitted` for programs and for anybody who acts for somebody else.
+    """
+    _require_themselves(tx.actor)
+    end_of_drafts(tx.session, tx.actor.subject)
+    draft_store.delete_all(tx.session, tx.actor.subject)
+    overview.forget(tx.session, tx.actor.subject)
+
+
+def _require_themselves(actor: Actor) -> None:
+    if not actor.subject or roles.is_program(actor) or actor.act is not None:
+        raise NotPermitted("list_own_cases")
+
+
+def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    """List the caller's own applications, the newest first. Staff also get only their own.
+
+    Raise `NotPermitted` for programs and for anybody who acts for somebody else.
+    """
+    _require_themselves(tx.actor)
+    size, before = require_limit(limit), decode(cursor, is_case_number)
+    rows = store.list_cases(tx.session, {"applicant": tx.actor.subject}, before=before, limit=size + 1)
+    numbers = [case.number for case in rows[:size]]
+    cases, history = store.cases.c, store.case_history.c
+    forms: dict[str, Any] = {
+        row.number: row.form
+        for row in tx.session.execute(select(cases.number, cases.form).where(cases.number.in_(numbers)))
+    }
+    entries: dict[str, list[dict[str, Any]]] = {number: [] for number in numbers}
+    lines = select(store.case_history).where(history.number.in_(numbers)).order_by(history.number, history.sequence)
+    for entry in tx.session.execute(lines):
+        entries[entry.number].append(entry_view(entry))
+    return page(
+        rows,
+        size,
+        key=lambda case: case.number,
+        view=lambda case: case_view(case, tx.catalogue) | {"form": forms[case.number], "history": entries[case.number]},
+    )

@@ -1,0 +1,43 @@
+"""Saves a register's answer to a request for evidence, in the same way as an answer from the owner's own program."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from services.cases.case_number import filing_day
+from services.cases.evidence import commands as evidence_commands
+from services.cases.evidence import domain
+from services.cases.evidence import store as evidence_store
+from services.cases.evidence.case_events import lock_owner
+from services.cases.registries.adapter import Answer
+from services.cases.sources.domain import Asked
+from services.cases.transaction import Transaction
+
+
+def deliver(tx: Transaction, asked: Asked, answer: Answer) -> bool:
+    """Save the answer. Return False if nobody waits for it any more.
+
+    The request may have been withdrawn, answered in another way, or repeated with other keys.
+    """
+    found = evidence_store.load(tx.session, tx.seals.evidence, asked.evidence)
+    if found is not None:
+        lock_owner(tx, found[0])
+        found = evidence_store.load(tx.session, tx.seals.evidence, asked.evidence)
+    if found is None or found[0].asks != asked.asks or found[0].status not in domain.WAITING:
+        return False
+    if found[0].source != asked.registry.owner:
+        return False
+    try:
+        evidence_commands.take_answer(tx, asked.evidence, _given(answer, tx.now))
+    except (ActionNotAllowed, NotPermitted, NotFound):
+        # the consent has ended
+        return False
+    return True
+
+
+def _given(answer: Answer, now: datetime) -> domain.Answer:
+    # expired evidence proves nothing
+    if answer.valid_until is not None and answer.valid_until < filing_day(now):
+        return domain.Answer(domain.NEEDS_CITIZEN)
+    return domain.Answer(str(answer.result), dict(answer.fields), answer.valid_until, holders=answer.holders)

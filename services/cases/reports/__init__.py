@@ -1,0 +1,1 @@
+"""Reports for departments: statistics, monthly findings and fairness."""

@@ -1,0 +1,101 @@
+"""Compares how groups of people fare with the same item. Small counts are hidden, so nobody learns how a few people
+fared (`chassis.domain.small_count_suppression`)."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from math import sqrt
+from typing import Any, Final
+
+from chassis.domain.small_count_suppression import AT_MOST, Hiding, Share
+from contracts.identity_documents import KINDS
+from services.cases.catalogue.model import Catalogue
+from services.cases.reports.fairness.domain import AGES, DAYS, SHARES, Sums, sum_of
+
+HIDING: Final = Hiding(5)
+MOST_ITEMS: Final = 20
+
+_ORDER: Final = (*AGES, *KINDS)
+_ENOUGH: Final = 20
+"""With fewer cases, a difference says nothing."""
+_APART: Final = 0.1
+"""By how much a share has to be larger than that of the others."""
+_CONFIDENCE: Final = 1.96
+"""How many standard deviations larger it has to be, so that the difference is hardly ever chance."""
+_SLOWER: Final = 1.5
+_MORE_DAYS: Final = 2
+
+
+def compare(rows: Iterable[tuple[str, str, str, Sums]], catalogue: Catalogue) -> list[dict[str, Any]]:
+    """Return the items with which a group of people fares worse than the others, those with most cases first. `rows`
+    are those of `store.load`."""
+    items: dict[str, dict[str, dict[str, Sums]]] = defaultdict(lambda: defaultdict(dict))
+    for item, trait, value, sums in rows:
+        items[item][trait][value] = sums
+    found = []
+    for item, traits in items.items():
+        groups = [view for trait, values in sorted(traits.items()) for view in _groups_of(trait, values)]
+        count = sum(group["decided"] for group in groups if group["worse"])
+        if count:
+            found.append((-count, item, groups))
+    return [
+        {"item": item, "item_name": catalogue.name_of(item), "groups": groups}
+        for _, item, groups in sorted(found, key=lambda each: each[:2])[:MOST_ITEMS]
+    ]
+
+
+def _groups_of(trait: str, values: Mapping[str, Sums]) -> list[dict[str, Any]]:
+    everybody = sum_of(list(values.values()))
+    shown = [(value, sums) for value, sums in values.items() if HIDING.shown(sums.decided)]
+    if len(shown) < 2:
+        return []
+    return [
+        {
+            "trait": trait,
+            "value": value,
+            "decided": HIDING.shown(sums.decided),
+            **{name: _share_view(_share(sums, name)) for name in SHARES},
+            DAYS: _days(sums),
+            "worse": _worse(sums, everybody - sums),
+        }
+        for value, sums in sorted(shown, key=lambda each: _ORDER.index(each[0]) if each[0] in _ORDER else len(_ORDER))
+    ]
+
+
+def _worse(sums: Sums, others: Sums) -> list[str]:
+    """Return the names of the figures in which a group does worse than all others. Only figures that are shown are
+    used, not hidden ones."""
+    if min(HIDING.shown(each.decided) or 0 for each in (sums, others)) < _ENOUGH:
+        return []
+    worse = []
+    for name in SHARES:
+        own, theirs = _share(sums, name), _share(others, name)
+        if own and theirs and own.bound != AT_MOST:
+            chance = _CONFIDENCE * _deviation(own.value, theirs.value, sums, others)
+            if own.value - theirs.value >= max(_APART, chance):
+                worse.append(name)
+    own_days, their_days = _days(sums) or 0, _days(others) or 0
+    if own_days >= max(_SLOWER * their_days, their_days + _MORE_DAYS):
+        worse.append(DAYS)
+    return worse
+
+
+def _deviation(share: float, other: float, sums: Sums, others: Sums) -> float:
+    """Return the standard deviation of the difference of two shares."""
+    return sqrt(
+        sum(part * (1 - part) / (HIDING.shown(of.decided) or 1) for part, of in ((share, sums), (other, others)))
+    )
+
+
+def _share(sums: Sums, name: str) -> Share | None:
+    part: int = getattr(sums, name)
+    return HIDING.share(part, sums.decided - part)
+
+
+def _share_view(share: Share | None) -> dict[str, Any] | None:
+    return None if share is None else {"share": share.value, "bound": share.bound}
+
+
+def _days(sums: Sums) -> int | None:
+    return round(sums.days / sums.decided) if HIDING.shown(sums.decided) else None

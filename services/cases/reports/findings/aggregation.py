@@ -1,0 +1,122 @@
+"""Counts what went wrong with cases.
+
+Cases are counted after their events were published, so nobody who files or decides waits for it. Each time, all rows of
+a case are computed again from its whole history. So a case may be counted any number of times, and a transfer or a
+reopening needs no rule here. Cases that are older than these figures are counted in the same way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import Any, Final
+
+from chassis.domain.working_days import day_of
+from contracts.errors import NotFound
+from contracts.events import (
+    CaseAccepted,
+    CaseDocumentMoved,
+    CaseReopened,
+    CaseStepFinished,
+    CaseSubmitted,
+)
+from services.cases.catalogue.model import ServiceItem
+from services.cases.reports.findings import store
+from services.cases.reports.findings.documents import ASKS, File, asked_documents
+from services.cases.reports.findings.domain import COUNTER, DOCUMENT, FILED, SLOW
+from services.cases.reports.findings.slow_steps import ENDS, MOVED, slow_steps
+from services.cases.reports.findings.store import Counted, Finding
+from services.cases.transaction import Transaction
+from services.cases.workflow import states
+
+EVENTS_AT_ONCE: Final = 500
+CASES_AT_ONCE: Final = 200
+"""The number of cases in one batch. It is small, so that other calls of the same process do not wait long."""
+
+_TELLING: Final = frozenset(
+    (
+        *(CaseSubmitted.type, CaseAccepted.type, CaseStepFinished.type),
+        *(CaseReopened.type, CaseDocumentMoved.type, *ASKS, *ENDS, *MOVED),
+    )
+)
+"""The events that can change the findings of a case, so that it is counted again."""
+_MOST_DAYS: Final = 9_999
+
+
+def count_batch(tx: Transaction) -> bool:
+    """Count the cases of the next published events or, if there are none, the next older cases. Return whether there
+    may be more."""
+    counted = store.lock_position(tx.session)
+    if counted is None:
+        return False
+    position, older = counted
+    after, numbers = store.list_new(tx.session, position, _TELLING, EVENTS_AT_ONCE)
+    if after == position:
+        if not older:
+            return False
+        numbers = store.list_older(tx.session, older, CASES_AT_ONCE)
+        older = numbers[-1] if numbers else ""
+    _count(tx, numbers)
+    store.save_position(tx.session, after, older)
+    return True
+
+
+def _count(tx: Transaction, numbers: Sequence[str]) -> None:
+    if not numbers:
+        return
+    cases, histories = store.load_cases(tx.session, numbers), store.load_histories(tx.session, numbers)
+    asked = [number for number in numbers if any(entry.event in ASKS for entry in histories[number])]
+    files = store.load_files(tx.session, asked)
+    # the same may have happened to a case twice in a month. It is one row, with the longer time
+    found = {
+        (finding.number, finding.kind, finding.what, finding.month): finding
+        for case in cases
+        for finding in sorted(findings_of(tx, case, histories[case.number], files[case.number]), key=_days)
+    }
+    store.save_findings(tx.session, numbers, found.values())
+
+
+def _days(finding: Finding) -> int:
+    return finding.days
+
+
+def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: Sequence[File]) -> Iterator[Finding]:
+    """Yield everything that went wrong with a case, and how it was filed."""
+    item = _item(tx, case)
+
+    def finding(kind: str, what: str, on: date, days: int = 0) -> Finding:
+        return Finding(
+            number=case.number,
+            kind=kind,
+            what=what,
+            month=on.replace(day=1),
+            department=case.department,
+            region=case.region,
+            item=case.item,
+            version=case.item_version,
+            days=min(days, _MOST_DAYS),
+            has_ended=case.status in states.ENDED,
+        )
+
+    was_moved = any(entry.event in MOVED for entry in history)
+    is_needless = not was_moved and item is not None and _is_needless(case, item)
+    yield finding(COUNTER if is_needless else FILED, "", day_of(case.submitted_at))
+    if item is None:
+        return
+    for slow in slow_steps(history, case.department, item.procedure, tx.calendars.of(case.region)):
+        yield finding(SLOW, ".".join(filter(None, (slow.step, slow.awaited, slow.whom))), slow.ended_on, slow.days)
+    for asked in asked_documents(history, files):
+        yield finding(DOCUMENT, f"{asked.document}.{asked.why}", asked.on)
+
+
+def _item(tx: Transaction, case: Counted) -> ServiceItem | None:
+    """Return the item under which the case was filed. One case whose item is unknown must not stop the counting."""
+    try:
+        return tx.item(case.item, case.item_version)
+    except NotFound:
+        return None
+
+
+def _is_needless(case: Counted, item: ServiceItem) -> bool:
+    """Return whether the applicant came to a counter for what they can file at home."""
+    return case.channel == states.COUNTER and any(map(item.is_filed_at, ("web", "app")))

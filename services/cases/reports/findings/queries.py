@@ -1,0 +1,98 @@
+"""What a department should mend: what went wrong in a month with ten cases or more."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any, Final
+
+from chassis.domain.working_days import day_of
+from chassis.messaging.event_history import after
+from contracts.actors import Actor
+from contracts.errors import NotPermitted
+from contracts.regions import significant
+from services.cases.catalogue.model import ServiceItem
+from services.cases.failed_searches import queries as searches
+from services.cases.reports.findings import totals
+from services.cases.reports.findings.domain import DOCUMENT, SLOW, Key
+from services.cases.reports.statistics.calculations import percentile
+from services.cases.reports.statistics.params import read_month, region_for
+from services.cases.transaction import Transaction
+from services.cases.validation import require_text
+from services.cases.views import time_view
+from services.cases.workflow.states import SUPERVISOR
+
+OPERATOR: Final = "operator"
+
+_ACTION: Final = "get_findings"
+
+
+def get_findings(tx: Transaction, month: object = None, department: object = None) -> dict[str, Any]:
+    """Return what went wrong in a month with ten cases or more, most cases first.
+
+    `month` is one such as `2026-11`; the default is the last whole month. `found` is the name of a finding for lists of
+    cases, which then have the cases that were counted. `days` is the median of a slow step. `changed` compares the
+    cases that were filed before and after the item's last new version. Supervisors get the findings of their
+    department, or of their region if they work at its hall. Raise `NotPermitted` for anybody but supervisors and
+    operators.
+    """
+    whose = _department(tx.actor, require_text(department, "/department", 64))
+    asked = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
+    region = region_for(tx.actor, None, _ACTION)
+    scope = totals.Scope(whose, significant(region) if region else None)
+    return {
+        "month": f"{asked:%Y-%m}",
+        "department": whose,
+        "region": region,
+        "region_name": tx.places.name_of(region) if region else None,
+        "as_of": time_view(tx.now),
+        "findings": [_view(tx, row, asked) for row in totals.load_findings(tx.session, scope, asked)],
+        "searches": searches.list_in_vain(tx, whose, region, asked),
+    }
+
+
+def _department(actor: Actor, asked: str | None) -> str | None:
+    """Return the department whose findings the actor gets. Operators may choose; supervisors get their own."""
+    if not actor.is_for_another:
+        if actor.has_role(SUPERVISOR) and actor.department and asked in (None, actor.department):
+            return actor.department
+        if actor.has_role(OPERATOR):
+            return asked
+    raise NotPermitted(_ACTION)
+
+
+def _view(tx: Transaction, row: Any, month: date) -> dict[str, Any]:
+    item = tx.item(row.item, row.version)
+    of_kind = {SLOW: _slow, DOCUMENT: _document}.get(row.kind)
+    return {
+        "found": str(Key(month, row.kind, row.item, row.what)),
+        "kind": row.kind,
+        "item": row.item,
+        "item_name": tx.catalogue.name_of(row.item),
+        **(of_kind(item, row) if of_kind else {}),
+        "count": row.count,
+        "month_before": row.month_before,
+        "year_before": row.year_before,
+        "changed": totals.change_of(row),
+    }
+
+
+def _slow(item: ServiceItem, row: Any) -> dict[str, Any]:
+    step, awaited, *whom = row.what.split(".")
+    return {
+        "step": step,
+        "step_name": _name(item, "steps", step),
+        "awaited": awaited,
+        "whom": whom[0] if whom else None,
+        "days": percentile({int(days): count for days, count in row.days.items()}, 50),
+        "allowed_days": item.procedure.steps[step].days,
+    }
+
+
+def _document(item: ServiceItem, row: Any) -> dict[str, Any]:
+    document, why = row.what.split(".")
+    return {"document": document, "document_name": _name(item, "documents", document), "why": why}
+
+
+def _name(item: ServiceItem, part: str, code: str) -> dict[str, str]:
+    named = (each["name"] for each in item.description.get(part, ()) if each["code"] == code)
+    return next(named, {"zh-Hans": code})

@@ -1,0 +1,180 @@
+"""Finds out from the history of a case how long each step took, and for whom it waited.
+
+This module uses no clock and no database.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any, Final, NamedTuple
+
+from chassis.domain.working_days import WORKING, Calendar, count_days, day_of
+from contracts.events import (
+    CaseAccepted,
+    CaseApproved,
+    CaseCorrected,
+    CaseDelegated,
+    CaseEvidenceAnswered,
+    CaseEvidenceRequested,
+    CaseEvidenceUsed,
+    CaseHandedBack,
+    CaseLapsed,
+    CaseNotAccepted,
+    CaseProvisionallyAccepted,
+    CaseRefused,
+    CaseReopened,
+    CaseResumed,
+    CaseStepFinished,
+    CaseSubmitted,
+    CaseSupplied,
+    CaseSuspended,
+    CaseTakenOver,
+    CaseTransferred,
+    CaseWithdrawn,
+    CorrectionRequested,
+)
+from services.cases.reports.findings.domain import APPLICANT, DEPARTMENT, REGISTER, STAFF
+from services.cases.workflow.procedure import Procedure, Step
+
+MOVED: Final = (CaseTransferred.type, CaseTakenOver.type)
+"""The events after which somebody else is responsible for the case. What was before them is not their fault."""
+ENDS: Final = (CaseApproved.type, CaseRefused.type, CaseNotAccepted.type, CaseWithdrawn.type, CaseLapsed.type)
+_BEFORE_ACCEPTANCE: Final = (CaseNotAccepted.type, CaseLapsed.type)
+"""The ends after which a reopened case has to be accepted again."""
+
+_NOBODY: Final = ""
+"""Marks time that counts for no party: the law excludes it, or the requested document is a finding of its own
+already."""
+_GOES_ON: Final = (CaseCorrected.type, CaseSupplied.type, CaseResumed.type, CaseAccepted.type)
+
+_PRECEDENCE: Final = (STAFF, DEPARTMENT, REGISTER, APPLICANT)
+"""The order that decides which party is named if a step waited equally long for several."""
+
+
+class Slow(NamedTuple):
+    """A step that took longer than it may, and the day on which it ended.
+
+    `awaited` is the party for which the step waited longest. If that is a department or a register, `whom` is its code.
+    """
+
+    step: str
+    awaited: str
+    whom: str
+    days: int
+    ended_on: date
+
+
+@dataclass(slots=True)
+class _Walk:
+    """The state of a case while its history is read, step by step. `spent` has the days of the present step, split by
+    whom the case has waited for."""
+
+    department: str
+    procedure: Procedure
+    calendar: Calendar
+    day: date
+    last: Step
+    step: Step | None = None
+    ended: str = ""
+    handler: str = ""
+    pause: str | None = None
+    registers: dict[str, str] = field(default_factory=dict)
+    spent: Counter[tuple[str, str]] = field(default_factory=Counter)
+    slow: list[Slow] = field(default_factory=list)
+
+    @property
+    def awaited(self) -> tuple[str, str]:
+        if self.pause is not None:
+            return self.pause, ""
+        if self.step is not None and self.procedure.waits(self.step):
+            return _NOBODY, ""
+        if self.registers:
+            return REGISTER, next(iter(self.registers.values()))
+        return (STAFF, "") if self.handler == self.department else (DEPARTMENT, self.handler)
+
+    def pass_to(self, day: date) -> None:
+        if self.step is not None and day > self.day:
+            is_acceptance = self.step.code == self.procedure.acceptance.code
+            unit = WORKING if is_acceptance else self.procedure.unit
+            self.spent[self.awaited] += count_days(self.calendar, self.day, day, unit)
+        self.day = day
+
+    def enter(self, step: Step) -> None:
+        if self.step is None or self.step.code != step.code:
+            self.leave()
+            self.step = self.last = step
+        self.handler = self.procedure.department_of(step)
+
+    def leave(self) -> None:
+        step, spent = self.step, {who: days for who, days in self.spent.items() if who[0] != _NOBODY}
+        self.step = None
+        self.spent.clear()
+        total = sum(spent.values())
+        if step is not None and step.days is not None and total > step.days:
+            awaited, whom = max(spent, key=lambda who: (spent[who], -_PRECEDENCE.index(who[0])))
+            self.slow.append(Slow(step.code, awaited, whom, total, self.day))
+
+    def end(self, event: str) -> None:
+        self.leave()
+        self.ended, self.pause = event, None
+        self.registers.clear()
+
+    def reopen(self) -> None:
+        self.enter(self.procedure.acceptance if self.ended in _BEFORE_ACCEPTANCE else self.last)
+
+    def move(self) -> None:
+        """Discard the times counted so far, and start again with the department that is responsible from now on."""
+        self.slow.clear()
+        self.spent.clear()
+        self.handler = self.department
+
+
+def slow_steps(history: Sequence[Any], department: str, procedure: Procedure, calendar: Calendar) -> list[Slow]:
+    """Return the steps that took longer than their `days`, in the order in which they ended.
+
+    `history` are the entries of one case. `department` is the competent one now. Days count from the last transfer, and
+    not while the case was suspended or while the applicant was asked for a document.
+    """
+    if not history:
+        return []
+    here = procedure.at(department)
+    walk = _Walk(department, here, calendar, day_of(history[0].at), here.after_acceptance)
+    for entry in history:
+        walk.pass_to(day_of(entry.at))
+        _step(walk, entry.event, entry.details or {})
+        _wait(walk, entry.event, entry.details or {})
+    return walk.slow
+
+
+def _step(walk: _Walk, event: str, details: Mapping[str, Any]) -> None:
+    procedure = walk.procedure
+    if event in ENDS:
+        walk.end(event)
+    elif event == CaseReopened.type:
+        walk.reopen()
+    elif event == CaseSubmitted.type:
+        walk.enter(procedure.first)
+    elif event in (CaseAccepted.type, CaseProvisionallyAccepted.type):
+        walk.enter(procedure.after_acceptance)
+    elif event == CaseStepFinished.type and details.get("next_step") in procedure.steps:
+        walk.enter(procedure.steps[details["next_step"]])
+    elif event in (CaseDelegated.type, CaseHandedBack.type):
+        walk.handler = details.get("taker", walk.handler)
+    elif event in MOVED:
+        walk.move()
+
+
+def _wait(walk: _Walk, event: str, details: Mapping[str, Any]) -> None:
+    if event in _GOES_ON:
+        walk.pause = None
+    elif event in (CaseSuspended.type, CaseProvisionallyAccepted.type):
+        walk.pause = _NOBODY
+    elif event == CorrectionRequested.type:
+        walk.pause = _NOBODY if any(each.get("document") for each in details.get("missing", ())) else APPLICANT
+    elif event == CaseEvidenceRequested.type:
+        walk.registers[details["document"]] = details["giver"]
+    elif event in (CaseEvidenceAnswered.type, CaseEvidenceUsed.type):
+        walk.registers.pop(details["document"], None)

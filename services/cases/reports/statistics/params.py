@@ -1,0 +1,32 @@
+"""Reads whose figures somebody asks for, and for which month."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from typing import Final
+
+from contracts.actors import Actor
+from contracts.errors import InvalidInput, NotPermitted
+from contracts.regions import is_within
+from services.cases.validation import FIRST_YEAR, LAST_YEAR, fault
+
+_MONTH: Final = re.compile(r"\d{4}-(0[1-9]|1[0-2])", re.ASCII)
+
+
+def read_month(value: object, pointer: str) -> date | None:
+    """Return the first day of a month such as `2026-11`."""
+    if value in (None, ""):
+        return None
+    if not _MONTH.fullmatch(str(value)) or not FIRST_YEAR <= int(str(value)[:4]) <= LAST_YEAR:
+        raise InvalidInput([fault(pointer, "format", "month")])
+    return date.fromisoformat(f"{value}-01")
+
+
+def region_for(actor: Actor, asked: str | None, action: str) -> str | None:
+    """Return the region whose figures the actor gets. Staff of a region's hall get no others."""
+    if not actor.region or (asked and is_within(asked, actor.region)):
+        return asked
+    if asked:
+        raise NotPermitted(action)
+    return actor.region

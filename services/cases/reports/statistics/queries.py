@@ -1,0 +1,138 @@
+"""Statistics about a department's cases for its officers and programs, and about all cases for operators."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from datetime import date
+from typing import Any, Final
+
+from chassis.domain.working_days import day_of
+from contracts.actors import Actor
+from contracts.errors import InvalidInput, NotPermitted
+from contracts.regions import significant
+from services.cases.catalogue.model import Catalogue
+from services.cases.reports.fairness import store as fairness
+from services.cases.reports.fairness.comparison import compare
+from services.cases.reports.statistics import evidence, store
+from services.cases.reports.statistics.calculations import counts_of, times_of
+from services.cases.reports.statistics.params import read_month, region_for
+from services.cases.transaction import Transaction
+from services.cases.validation import fault, require_text
+from services.cases.views import time_view
+from services.cases.workflow import roles, states
+
+MONTHS_SHOWN: Final = 12
+MOST_MONTHS: Final = 120
+MOST_ITEMS: Final = 200
+OPERATOR: Final = "operator"
+
+
+def get_statistics(
+    tx: Transaction,
+    department: object = None,
+    item: object = None,
+    since: object = None,
+    until: object = None,
+    region: object = None,
+) -> dict[str, Any]:
+    """Return the statistics of a period.
+
+    `since` and `until` are months such as `2026-11`, both included; the default is the last twelve months. `region`
+    includes all places in it. An officer of a region's hall gets the figures of that region only. Raise `NotPermitted`
+    for anybody but officers, programs and operators, and `InvalidInput` for an invalid month or a period that is too
+    long.
+    """
+    whose = _department(tx.actor, require_text(department, "/department", 64))
+    code = require_text(item, "/item", 64)
+    begin, end = _period(since, until, day_of(tx.now))
+    where = region_for(tx.actor, require_text(region, "/region", 64), "get_statistics")
+    area = significant(where) if where else None
+    values = {"department": whose, "item": code, "area": area, "since": begin, "until": end}
+    rows, decisions = store.load_events(tx.session, values), store.load_decisions(tx.session, values)
+    groups = fairness.load(tx.session, values, day_of(tx.now).replace(day=1))
+    by_item = [row for row in rows if not row.by_month and not row.by_region and not row.by_channel]
+    return {
+        "department": whose,
+        "region": where,
+        "region_name": tx.places.name_of(where) if where else None,
+        "from": f"{begin:%Y-%m}",
+        "until": f"{end:%Y-%m}",
+        "as_of": time_view(tx.now),
+        "now": _now(store.load_open(tx.session, values)),
+        "total": counts_of(by_item) | times_of(decisions),
+        "months": [{"month": f"{month:%Y-%m}", **counts} for month, counts in _grouped(rows, "month", begin, end)],
+        "regions": [
+            {"region": code, "region_name": tx.places.name_of(code), **counts}
+            for code, counts in _grouped(rows, "region")
+        ],
+        "channels": [{"channel": name, **counts} for name, counts in _grouped(rows, "channel")],
+        "items": _items(by_item, decisions, tx.catalogue),
+        "evidence": evidence.figures_of(tx, values),
+        "fairness": compare(groups, tx.catalogue),
+    }
+
+
+def _department(actor: Actor, asked: str | None) -> str | None:
+    """Return the department whose figures the actor gets. Operators may choose; others get their own department."""
+    if actor.act is not None or actor.mandate is not None:
+        raise NotPermitted("get_statistics")
+    is_officer = actor.has_role(states.OFFICER) or (roles.is_program(actor) and actor.has_scope("cases"))
+    if is_officer and actor.department and asked in (None, actor.department):
+        return actor.department
+    if actor.has_role(OPERATOR):
+        return asked
+    raise NotPermitted("get_statistics")
+
+
+def _period(since: object, until: object, today: date) -> tuple[date, date]:
+    end = read_month(until, "/until") or today.replace(day=1)
+    begin = read_month(since, "/from") or _before(end, MONTHS_SHOWN - 1)
+    if begin > end:
+        raise InvalidInput([fault("/until", "minimum", f"{begin:%Y-%m}")])
+    if _before(end, MOST_MONTHS - 1) > begin:
+        raise InvalidInput([fault("/from", "minimum", f"{_before(end, MOST_MONTHS - 1):%Y-%m}")])
+    return begin, end
+
+
+def _before(month: date, count: int) -> date:
+    total = month.year * 12 + month.month - 1 - count
+    return date(max(total // 12, 1), total % 12 + 1, 1)
+
+
+def _now(rows: list[Any]) -> dict[str, Any]:
+    status: dict[str, int] = dict.fromkeys(states.OPEN, 0)
+    due: dict[str, int] = dict.fromkeys(("running", "due_soon", "overdue", "escalated", "stopped", "none"), 0)
+    for row in rows:
+        status[row.status] += row.count
+        due[row.due] += row.count
+    return {"open": sum(status.values()), "status": status, "due": due}
+
+
+def _grouped(
+    rows: list[Any], column: str, begin: date | None = None, end: date | None = None
+) -> list[tuple[Any, dict[str, int]]]:
+    """Return counts by region, by channel, or by month. Months without events are included."""
+    groups: dict[Any, list[Any]] = defaultdict(list)
+    while begin is not None and end is not None and begin <= end:
+        groups[begin] = []
+        begin = _before(begin, -1)
+    for row in rows:
+        if getattr(row, f"by_{column}"):
+            groups[getattr(row, column)].append(row)
+    return [(key, counts_of(group)) for key, group in sorted(groups.items())]
+
+
+def _items(rows: list[Any], decisions: list[Any], catalogue: Catalogue) -> list[dict[str, Any]]:
+    counted, timed = _by_item(rows), _by_item(decisions)
+    items: list[dict[str, Any]] = [
+        {"item": code, "item_name": catalogue.name_of(code)} | counts_of(group) | times_of(timed[code])
+        for code, group in counted.items()
+    ]
+    return sorted(items, key=lambda item: (-item["filed"], item["item"]))[:MOST_ITEMS]
+
+
+def _by_item(rows: list[Any]) -> dict[str, list[Any]]:
+    groups: dict[str, list[Any]] = defaultdict(list)
+    for row in rows:
+        groups[row.item].append(row)
+    return groups

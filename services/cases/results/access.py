@@ -1,0 +1,56 @@
+"""Loads the result of a case that the actor may see, and the actor's own certificates."""
+
+from __future__ import annotations
+
+from contracts.actors import Actor
+from contracts.errors import NotFound, NotPermitted
+from services.cases import store as cases
+from services.cases.case_number import is_case_number
+from services.cases.catalogue.model import ServiceItem
+from services.cases.cross_region.issuers import Issuer, issuer_of
+from services.cases.results import store
+from services.cases.results.domain import Content, Result
+from services.cases.transaction import Transaction
+from services.cases.workflow import roles
+from services.cases.workflow.case import Case
+
+_DIGITS = 5
+
+
+def require_result(tx: Transaction, number: str, *, for_update: bool = False) -> tuple[Case, Result, Content]:
+    """Return the case and the result of its last decision.
+
+    Raise the same `NotFound` for an unknown case, somebody else's case, and a case without a decision.
+    """
+    load = cases.lock_case if for_update else cases.load_case
+    case = load(tx.session, number) if is_case_number(number) else None
+    if case is None or (not roles.parts_of(tx.actor, case) and tx.actor.program is None):
+        raise NotFound("result", str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    found = store.load_newest(tx.session, tx.seals.results, case.number)
+    if found is None:
+        raise NotFound("result", case.number)
+    return case, *found
+
+
+def issuer_in(tx: Transaction, result: Result, item: ServiceItem) -> Issuer:
+    """Return the authority in whose name a result was issued. `item` is the version under which the case was filed."""
+    return issuer_of(tx.places, item, result.region, result.department)
+
+
+def require_holder(actor: Actor) -> None:
+    """Raise `NotPermitted` for programs, and for agents, because a mandate does not cover the person's certificates."""
+    if not actor.subject or roles.is_program(actor) or actor.mandate is not None:
+        raise NotPermitted("list_certificates")
+
+
+def require_own(tx: Transaction, number: str) -> tuple[Result, Content]:
+    """Return a certificate of the actor. `number` is the case number, a hyphen and the serial number. Raise
+    `NotFound`."""
+    require_holder(tx.actor)
+    case, _, serial = str(number).rpartition("-")
+    is_number = is_case_number(case) and serial.isascii() and serial.isdecimal() and len(serial) < _DIGITS
+    found = store.load_own(tx.session, tx.seals.results, tx.actor.subject, case, int(serial)) if is_number else None
+    if found is None:
+        raise NotFound("certificate", str(number)[:64])
+    return found

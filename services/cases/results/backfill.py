@@ -1,0 +1,182 @@
+"""Reads each approval of a previous release once. It makes the result findable by its numbers, and records what an
+officer has to review: `onehall doctor` lists these. It also compares the stored results of an item
+again when one of its fields becomes unique. No result is changed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Database
+from services.cases.catalogue.cache import VERSIONS
+from services.cases.catalogue.model import Catalogue
+from services.cases.catalogue.result_fields import UNIQUE, granted_in
+from services.cases.encryption import Seals
+from services.cases.results import domain, printed_numbers, store, uniqueness
+from services.cases.results.domain import Content, Result
+from services.cases.transaction import Open, Transaction
+
+DOUBLED: Final = "doubled-number"
+SKIPPED: Final = "skipped-steps"
+UNTRUE: Final = "approved-after-untrue"
+
+BATCH: Final = 200
+_BATCHES_AT_ONCE: Final = 10
+
+# only one replica at a time, because two would not see each other's numbers
+_TRY_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('review of results', 0))")
+_UNREAD: Final = text(
+    "SELECT CAST(id AS text) FROM results WHERE number_hashes IS NULL AND decision = 'approved'"
+    " ORDER BY results.id LIMIT :most FOR NO KEY UPDATE SKIP LOCKED"
+)
+_HASHED: Final = text(
+    "SELECT CAST(id AS text), number_hashes <> '{}' FROM results WHERE id > CAST(:after AS uuid)"
+    " ORDER BY results.id LIMIT :most"
+)
+# all entries of one transaction have the same time, so a step that was finished at the time of the approval was not
+# finished by a press of its own
+_RECORD_FROM_HISTORY: Final = text(
+    """
+    INSERT INTO results_to_review (result, other, reason, found_at)
+    SELECT DISTINCT r.id, r.id, CASE WHEN entry.event = 'case.step-finished' THEN :skipped ELSE :untrue END,
+        CAST(:now AS timestamptz)
+    FROM results AS r JOIN case_history AS entry USING (number)
+    WHERE r.id = ANY (CAST(:ids AS uuid[])) AND r.status = 'valid' AND (
+        entry.event = 'case.step-finished' AND entry.at = r.issued_at
+        OR entry.event = 'case.declaration-checked' AND entry.details ->> 'outcome' = 'untrue'
+            AND entry.at < r.issued_at
+    )
+    ON CONFLICT DO NOTHING
+    """
+)
+_RECORD_DOUBLED: Final = text(
+    """
+    INSERT INTO results_to_review (result, reason, other, found_at)
+    SELECT result, :doubled, other, :now
+    FROM unnest(CAST(:results AS uuid[]), CAST(:others AS uuid[])) AS pair (result, other)
+    ON CONFLICT DO NOTHING
+    """
+)
+_FORGET_CHECKS: Final = text(
+    """
+    DELETE FROM unique_checks
+    WHERE (item, fields) NOT IN (SELECT * FROM unnest(CAST(:items AS text[]), CAST(:fields AS text[])))
+    """
+)
+_BEGIN_CHECKS: Final = text(
+    """
+    INSERT INTO unique_checks (item, fields, after)
+    SELECT *, '' FROM unnest(CAST(:items AS text[]), CAST(:fields AS text[])) ON CONFLICT DO NOTHING
+    """
+)
+_NEXT_CHECK: Final = text("SELECT item, after FROM unique_checks WHERE after IS NOT NULL ORDER BY item LIMIT 1")
+_NEXT_OF_ITEM: Final = text(
+    """
+    SELECT number, (
+        SELECT CAST(id AS text) FROM results
+        WHERE results.number = cases.number AND results.status = 'valid' AND results.decision = 'approved'
+    ) AS result
+    FROM cases WHERE item = :item AND number > :after ORDER BY number LIMIT :most
+    """
+)
+_MOVE_CHECK: Final = text("UPDATE unique_checks SET after = :after WHERE item = :item")
+
+
+def read_older(transaction: Open) -> bool:
+    """Read the next approvals, a few in each transaction. Return whether more are left."""
+    for _ in range(_BATCHES_AT_ONCE):
+        with transaction() as tx:
+            if _read_batch(tx) < BATCH:
+                return False
+    return True
+
+
+def _read_batch(tx: Transaction) -> int:
+    ids = list(tx.session.execute(_UNREAD, {"most": BATCH}).scalars())
+    if not ids or not tx.session.execute(_TRY_LOCK).scalar():
+        return 0
+    found = list(store.load_by_id(tx.session, tx.seals.results, ids).values())
+    hashes = {
+        result.id: printed_numbers.hashes_of(
+            tx.item(result.item, result.item_version), content.fields, tx.seals.answers
+        )
+        for result, content in found
+    }
+    printed_numbers.save(tx.session, hashes)
+    tx.session.execute(_RECORD_FROM_HISTORY, {"ids": ids, "skipped": SKIPPED, "untrue": UNTRUE, "now": tx.now})
+    _record_doubled(tx, found)
+    return len(ids)
+
+
+def check_unique(transaction: Open, catalogue: Catalogue) -> bool:
+    """Compare the next stored results of items whose unique fields have changed. Return whether more are left."""
+    unique = {
+        item.code: " ".join(sorted(names))
+        for item in catalogue.all()
+        if (names := [name for name, field in granted_in(item.description).items() if field.get(UNIQUE)])
+    }
+    marks = {"items": list(unique), "fields": list(unique.values())}
+    for _ in range(_BATCHES_AT_ONCE):
+        with transaction() as tx:
+            if not tx.session.execute(_TRY_LOCK).scalar():
+                return True
+            tx.session.execute(_FORGET_CHECKS, marks)
+            tx.session.execute(_BEGIN_CHECKS, marks)
+            check = tx.session.execute(_NEXT_CHECK).one_or_none()
+            if check is None:
+                return False
+            rows = tx.session.execute(_NEXT_OF_ITEM, {"item": check.item, "after": check.after, "most": BATCH}).all()
+            found = store.load_by_id(tx.session, tx.seals.results, [row.result for row in rows if row.result])
+            _record_doubled(replace(tx, read_catalogue=lambda: catalogue), list(found.values()))
+            after = rows[-1].number if len(rows) == BATCH else None
+            tx.session.execute(_MOVE_CHECK, {"item": check.item, "after": after})
+    return True
+
+
+def _record_doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> None:
+    if pairs := list(_doubled(tx, found)):
+        results, others = map(list, zip(*pairs, strict=True))
+        tx.session.execute(_RECORD_DOUBLED, {"results": results, "others": others, "doubled": DOUBLED, "now": tx.now})
+
+
+def _doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Iterator[tuple[str, str]]:
+    """Yield the ids of two valid results with one number, the newer one first."""
+    valid = [(result, content) for result, content in found if result.status == domain.VALID]
+    unique = {
+        result.id: uniqueness.unique_in(tx, tx.item(result.item, result.item_version), content.fields)
+        for result, content in valid
+    }
+    by_key: dict[str, list[tuple[Result, Content]]] = {}
+    for other in printed_numbers.list_same(tx, [value for each in unique.values() for value in each.values()]):
+        if other[0].status == domain.VALID:
+            for key in {printed_numbers.key_of(value) for value in other[1].fields.values()}:
+                by_key.setdefault(key, []).append(other)
+    for result, content in valid:
+        for name, value in unique[result.id].items():
+            # one pair for each, so that no result is left without a partner when another pair has been corrected
+            for other in by_key.get(printed_numbers.key_of(value), ()):
+                if double := uniqueness.find_double(tx, result, content.fields, name, [other]):
+                    newer, older = sorted((result, double), key=lambda each: (each.issued_at, each.id), reverse=True)
+                    yield newer.id, older.id
+
+
+def hash_again(database: Database, catalogue: Catalogue, seals: Seals) -> int:
+    """Make the hashes of all results again, with the current key. Return how many results have any."""
+    after, count = "00000000-0000-0000-0000-000000000000", 0
+    while True:
+        with database.transaction() as session:
+            rows = session.execute(_HASHED, {"after": after, "most": BATCH}).all()
+            if not rows:
+                return count
+            found = store.load_by_id(session, seals.results, [result for result, has_any in rows if has_any])
+        # a transaction for each, because one that holds several results could deadlock with a decision
+        for result, content in found.values():
+            with database.transaction() as session:
+                item = VERSIONS.get(session, catalogue, result.item, result.item_version)
+                if not content.is_lost:
+                    hashes = printed_numbers.hashes_of(item, content.fields, seals.answers)
+                    printed_numbers.save(session, {result.id: hashes})
+        after, count = rows[-1][0], count + len(found)

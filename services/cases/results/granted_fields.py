@@ -1,0 +1,75 @@
+"""What an office grants with an approval, such as the sum of a refund. An item describes these fields in
+`result.granted`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any, Final
+
+from contracts.errors import Fault, InvalidInput
+from services.cases import store as cases
+from services.cases import validation
+from services.cases.case_number import filing_day
+from services.cases.catalogue.model import ServiceItem
+from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
+from services.cases.results import amounts
+from services.cases.results.photos import photo_faults
+from services.cases.transaction import Transaction
+from services.cases.workflow.action_context import Details
+from services.cases.workflow.case import Case
+
+POINTER: Final = "/granted"
+
+
+def require_granted(tx: Transaction, case: Case, item: ServiceItem, asked: Details) -> Mapping[str, Any]:
+    """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
+
+    Programs of former releases approve without these values and without the photo. A caller that sends `granted`, even
+    an empty one, must provide all required values and the photo. So must every caller if the item's result has to be
+    `complete`. A department's own system always needs the values.
+    """
+    is_by_system = tx.actor.program is not None
+    is_whole = asked.granted is not None or bool(item.description.get("result", {}).get("complete"))
+    faults = photo_faults(tx, case, item) if is_whole or asked.with_photo else []
+    granted: dict[str, Any] = {}
+    if is_whole or is_by_system:
+        validator = item.system_validator if is_by_system else item.granted_validator
+        granted = validation.as_filed(dict(asked.granted or {}), validator)
+        faults = [*validation.faults_in(granted, validator, POINTER), *faults]
+    if not faults:
+        faults = [*_day_faults(granted, filing_day(tx.now)), *_limit_faults(tx, case, item, granted)]
+    if faults:
+        raise InvalidInput(faults)
+    fields = granted_in(item.description)
+    return {
+        name: amounts.normalized(fields[name], value) if name in fields else value for name, value in granted.items()
+    }
+
+
+def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, Any]:
+    """Return the value of `x-at-most` or `x-unique` for each granted field that has it.
+
+    The published version of the item decides, so that a new restriction also covers the cases that are running.
+    """
+    published = granted_in(tx.catalogue.get(item.code).description) if item.code in tx.catalogue else {}
+    current = {name: published.get(name, field) for name, field in granted_in(item.description).items()}
+    return {name: field[keyword] for name, field in current.items() if field.get(keyword)}
+
+
+def _limit_faults(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> Iterator[Fault]:
+    """Yield a fault for each value above its upper limit. A question without an answer sets no limit."""
+    limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
+    form = cases.load_form(tx.session, case.number) if limits else {}
+    for name, answer in limits.items():
+        value, limit = amounts.number_in(granted[name]), amounts.number_in(form.get(answer))
+        if limit is not None and (value is None or value > limit):
+            shown = amounts.normalized(granted_in(item.description)[name], str(limit))
+            yield Fault(pointer=f"{POINTER}/{name}", rule=AT_MOST, value=shown)
+
+
+def _day_faults(granted: Mapping[str, Any], today: date) -> list[Fault]:
+    until = granted.get(VALID_UNTIL)
+    if until is None or until >= today.isoformat():
+        return []
+    return [Fault(pointer=f"{POINTER}/{VALID_UNTIL}", rule="formatMinimum", value=today.isoformat())]

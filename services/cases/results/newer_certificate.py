@@ -1,0 +1,58 @@
+"""Shows an officer the certificate of a later application, before an older one is approved."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from contracts import access
+from services.cases import access_log
+from services.cases import store as cases
+from services.cases.case_number import filing_day, is_case_number
+from services.cases.results import domain, store, succession
+from services.cases.second_officer.requirement import may_displace
+from services.cases.transaction import Transaction
+from services.cases.views import time_view
+from services.cases.workflow import roles, states
+
+
+def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
+    """Return `{"number", "submitted_at", "may_replace", "answers"}` of the later application whose certificate is
+    valid, if any. The officer who approves an older one reads it.
+
+    `answers` are those that both certificates would state and that differ, each with `here` and `there`. Only staff who
+    may see both cases get an answer. The access is logged.
+    """
+    found = cases.load_case_with_form(tx.session, number) if is_case_number(number) else None
+    if found is None or states.OFFICER not in roles.parts_of(tx.actor, found[0]):
+        return None
+    case, form = found
+    item = tx.item(case.item, case.item_version).description
+    declared = item.get("result", {})
+    if not declared.get("replaces_by"):
+        return None
+    here = domain.stated(declared, form)
+    held = store.list_line(tx.session, tx.seals.results, case.applicant, declared["code"])
+    same = [each for each in held if domain.is_renewed(each.content.fields, here, declared["replaces_by"])]
+    since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
+    later = succession.newer_than(same, (since, case.number, 0), filing_day(tx.now))
+    other = cases.load_case(tx.session, later.result.number) if later else None
+    if later is None or other is None or not roles.parts_of(tx.actor, other):
+        return None
+    access_log.note(tx, other, access.RESULT)
+    there, properties = later.content.fields, item["form"]["properties"]
+    return {
+        "number": other.number,
+        "submitted_at": time_view(other.submitted_at),
+        "may_replace": may_displace(tx, case),
+        "answers": [
+            {
+                "title": properties[name]["x-title"],
+                "format": properties[name].get("format"),
+                "labels": properties[name].get("x-labels", {}),
+                "here": here.get(name),
+                "there": there.get(name),
+            }
+            for name in declared["fields"]
+            if here.get(name) != there.get(name)
+        ],
+    }

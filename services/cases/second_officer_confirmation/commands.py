@@ -1,0 +1,108 @@
+"""An officer asks a colleague to confirm an act, and the colleague does it. Either of them can end the request."""
+
+from __future__ import annotations
+
+import uuid
+from dataclasses import replace
+
+from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from services.cases import case_changes, validation
+from services.cases.casework.version_conflicts import telling_changes, versions_read
+from services.cases.commands import act_on_case
+from services.cases.declarations import verification
+from services.cases.results import commands as results
+from services.cases.results.domain import ERROR
+from services.cases.second_officer import store
+from services.cases.second_officer.domain import ACTS, REOPEN, REVOKE, UNTRUE, Request
+from services.cases.second_officer.requirement import needs_second_officer
+from services.cases.transaction import Transaction
+from services.cases.workflow import actions, roles, states
+from services.cases.workflow.case import Case
+from services.cases.workflow.permissions import ANY_VERSION, Versions, require_version
+
+ASK = "ask_second_officer"
+CONFIRM = "confirm_taking_back"
+END = "end_taking_back"
+
+
+def ask(
+    tx: Transaction, number: str, act: object, *, reason: object = None, note: object = None, versions: Versions = None
+) -> str:
+    """Ask a colleague to confirm the act, and return the id of the request. It replaces the officer's earlier one.
+
+    The same errors are raised as for the act itself, so that a colleague never confirms something that is not possible.
+    `ActionNotAllowed` is also raised if the actor may do it alone, or if a colleague has asked for something already.
+    """
+    if act not in ACTS:
+        raise InvalidInput([Fault(pointer="/act", rule="enum", value=list(ACTS))])
+    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    with telling_changes(tx, versions):
+        said = _require_possible(tx, case, str(act), reason, note, versions_read(tx, case, versions))
+    if not needs_second_officer(tx, case, str(act), is_mistake=reason in (None, ERROR)):
+        raise ActionNotAllowed(ASK, case.status)
+    waiting = store.load_waiting(tx.session, number)
+    if waiting is not None and waiting.asked_by != tx.actor.hand:
+        raise ActionNotAllowed(ASK, case.status)
+    store.end(tx.session, number, tx.actor.hand, tx.now)
+    code = str(reason) if act == REVOKE else None
+    request = Request(str(uuid.uuid4()), case.number, str(act), code, said, tx.actor.hand, tx.now)
+    store.add(tx.session, case, request)
+    return request.id
+
+
+def _require_possible(tx: Transaction, case: Case, act: str, reason: object, note: object, versions: Versions) -> str:
+    """Check everything that the act needs besides a second officer, and return the note for the applicant."""
+    if act == REVOKE:
+        return results.require_revocable(tx, case.number, reason, note)[2]
+    if act == UNTRUE:
+        return verification.require_to_check(tx, case.number, UNTRUE, note)[1] or ""
+    said = validation.require_text(note, "/note", validation.MAX_NOTE)
+    procedure = tx.item(case.item, case.item_version).procedure
+    actions.act(case, tx.actor, REOPEN, at=tx.now, note=said, versions=versions, procedure=procedure)
+    return said or ""
+
+
+def confirm(tx: Transaction, number: str, request_id: object, versions: Versions = None) -> None:
+    """Do what a colleague has asked for. The applicant reads the colleague's reason.
+
+    `versions` are those of the case that the officer has read. Only another officer of the department that decides may
+    confirm. Raise `NotFound`, `NotPermitted`, `CaseChanged`, or `ActionNotAllowed` if this request is no longer open.
+    """
+    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    if not roles.is_competent(tx.actor, case):
+        raise NotPermitted(CONFIRM)
+    request = _require_waiting(tx, case, request_id, CONFIRM)
+    if request.asked_by == tx.actor.hand:
+        raise NotPermitted(CONFIRM)
+    if versions is not None:
+        with telling_changes(tx, versions):
+            require_version(case, REOPEN, versions_read(tx, case, versions))
+    store.confirm(tx.session, number, tx.actor.hand, tx.now)
+    second = replace(tx, asked_by=request.asked_by)
+    if request.act == REOPEN:
+        act_on_case(second, number, REOPEN, note=request.note, versions=ANY_VERSION)
+    elif request.act == REVOKE:
+        results.revoke_result(second, number, request.reason, request.note)
+    else:
+        verification.record(second, number, UNTRUE, request.note)
+
+
+def end(tx: Transaction, number: str, request_id: object) -> None:
+    """Withdraw one's own request, or decline a colleague's."""
+    case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
+    roles.require_visible(tx.actor, case)
+    request = _require_waiting(tx, case, request_id, END)
+    if request.asked_by != tx.actor.hand and not roles.is_competent(tx.actor, case):
+        raise NotPermitted(END)
+    store.end(tx.session, number, tx.actor.hand, tx.now)
+
+
+def _require_waiting(tx: Transaction, case: Case, request_id: object, action: str) -> Request:
+    request = store.load_waiting(tx.session, case.number)
+    if states.OFFICER not in roles.parts_of(tx.actor, case):
+        raise NotPermitted(action)
+    if request is None or request.id != request_id:
+        raise ActionNotAllowed(action, case.status)
+    return request

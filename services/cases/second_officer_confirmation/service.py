@@ -1,0 +1,36 @@
+"""The entrypoints of acts that need two officers."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from chassis.runtime.rpc import rpc
+from services.cases.base import CasesBase, rpc_in_transaction
+from services.cases.casework import staff
+from services.cases.second_officer_confirmation import commands, queries
+
+
+class TakingBackEntrypoints(CasesBase):
+    list_second_officer_requests = rpc_in_transaction(queries.list_waiting)
+
+    @rpc
+    def ask_second_officer(
+        self,
+        number: str,
+        act: str,
+        reason: str | None = None,
+        note: str | None = None,
+        versions: list[int] | str | None = None,
+        name: str | None = None,
+    ) -> dict[str, Any]:
+        """Ask a colleague to confirm an act (`second_officer.domain.ACTS`). Return the `id` of the request.
+
+        `name` is the officer's, because the colleague reads who asks.
+        """
+        with self.transaction() as tx:
+            staff.remember(tx)
+            staff.save_name(tx, name)
+            return {"id": commands.ask(tx, number, act, reason=reason, note=note, versions=versions)}
+
+    confirm_for_colleague = rpc_in_transaction(commands.confirm)
+    end_second_officer_request = rpc_in_transaction(commands.end)

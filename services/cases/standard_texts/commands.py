@@ -1,0 +1,77 @@
+"""The use cases of standard texts: adding, changing and removing them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from contracts.errors import InvalidInput, NotFound, TextChanged, VersionNeeded
+from services.cases import draft_access, validation
+from services.cases.standard_texts import domain, store
+from services.cases.standard_texts.content import Content, read
+from services.cases.standard_texts.queries import get_text
+from services.cases.transaction import Transaction
+from services.cases.workflow.permissions import ANY_VERSION, Versions
+
+
+def add_text(tx: Transaction, text_id: str, fields: Mapping[str, Any]) -> dict[str, Any]:
+    """Add a text. The caller creates its id, so that a form that is sent twice adds only one text."""
+    department = domain.require_writer(tx.actor)
+    content = read(fields, tx.catalogue, department)
+    known = _require_id(text_id)
+    has_room = store.has_room(tx.session, department)
+    standing = store.lock(tx.session, department, known)
+    if standing is not None and _content_of(standing) != content:
+        raise TextChanged("standard-text", known, standing.revision)
+    if standing is None and not has_room:
+        raise InvalidInput([validation.fault("/texts", "standardTexts", store.MOST)])
+    if standing is None and not store.add(tx.session, known, department, content, tx.actor.subject, tx.now):
+        # another department has this id
+        raise NotFound("standard-text", known)
+    return get_text(tx, known)
+
+
+def change_text(tx: Transaction, text_id: str, versions: Versions, fields: Mapping[str, Any]) -> dict[str, Any]:
+    """Change a text. `versions` are the revisions that the caller has read, as in `If-Match` (RFC 9110, 13.1.1).
+
+    Raise `TextChanged` if somebody else has changed it since, unless the saved text equals the new one already.
+    """
+    department = domain.require_writer(tx.actor)
+    standing = _lock(tx, department, text_id)
+    content = read(fields, tx.catalogue, department)
+    if _content_of(standing) != content:
+        _require_version(standing, versions, "change")
+        store.change(tx.session, standing.id, content, tx.actor.subject, tx.now)
+    return get_text(tx, standing.id)
+
+
+def remove_text(tx: Transaction, text_id: str, versions: Versions) -> None:
+    """Remove a text. Cases whose history contains it do not change."""
+    standing = _lock(tx, domain.require_writer(tx.actor), text_id)
+    _require_version(standing, versions, "remove")
+    store.remove(tx.session, standing.id)
+
+
+def _content_of(standing: Any) -> Content:
+    return Content(standing.texts, standing.item, standing.used_for)
+
+
+def _lock(tx: Transaction, department: str, text_id: str) -> Any:
+    standing = store.lock(tx.session, department, _require_id(text_id))
+    if standing is None:
+        raise NotFound("standard-text", text_id)
+    return standing
+
+
+def _require_id(text_id: str) -> str:
+    known = draft_access.id_in(text_id)
+    if known is None:
+        raise NotFound("standard-text", text_id)
+    return known
+
+
+def _require_version(standing: Any, versions: Versions, act: str) -> None:
+    if versions is None:
+        raise VersionNeeded(act)
+    if versions != ANY_VERSION and standing.revision not in versions:
+        raise TextChanged("standard-text", standing.id, standing.revision)

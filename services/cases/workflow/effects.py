@@ -1,0 +1,244 @@
+"""Computes the result of a permitted action: the new case, its events, and the role in which the actor acted."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from chassis.domain.working_days import add_days, day_of
+from contracts.actors import SYSTEM, Actor
+from services.cases.workflow import deadlines, request_delivery, states
+from services.cases.workflow.action_context import Situation
+from services.cases.workflow.case import Case, Change
+from services.cases.workflow.event_details import details_of, facts_of
+from services.cases.workflow.permissions import parts_for
+from services.cases.workflow.states import BEFORE_CORRECTION, CITIZEN, SAME, TRANSITIONS
+
+
+def change_of(situation: Situation) -> Change:
+    """Return the change that an action makes. The action must be permitted and its input valid."""
+    case, action = situation.case, situation.action
+    moved = replace(
+        case,
+        status=status_after(case, situation.name),
+        decision=_decision_after(case, situation),
+        sequence=case.sequence + len(action.events),
+        updated_at=situation.at,
+    )
+    effect = _EFFECTS.get(situation.name)
+    moved = replace(moved, **(effect(situation, moved) if effect else {}))
+    if moved.status != states.CORRECTION_REQUESTED:
+        moved = replace(moved, status_before_correction=None)
+    if moved.status not in states.AWAITING:
+        moved = replace(moved, answer_by=None, answer_from=None, answer_days=None, reach=None)
+    if moved.status != states.SUSPENDED:
+        moved = replace(moved, appointment_on=None)
+    if moved.status in states.ENDED:
+        # nobody needs an opinion any more, so who was asked no longer sees the case
+        moved = replace(moved, advisers=None)
+    moved = replace(moved, **deadlines.followed(case, moved, situation.procedure, situation.calendar, situation.at))
+    # the event of a transfer names the new department, because the old one has made the transfer and knows about it
+    told = moved if situation.name == "transfer" else case
+    events = tuple(told.event(event, **facts_of(event, situation, moved)) for event in action.events)
+    return Change(moved, events, _in_role(situation), details_of(events[0], situation), case)
+
+
+def status_after(case: Case, name: str) -> str:
+    """Return the status of the case after an action that its present status allows."""
+    after = TRANSITIONS[case.status, name]
+    if after == BEFORE_CORRECTION:
+        return case.status_before_correction or states.SUBMITTED
+    return case.status if after == SAME else after
+
+
+def _decision_after(case: Case, situation: Situation) -> str | None:
+    if situation.action.decision:
+        return situation.action.decision
+    return None if situation.name == "reopen" else case.decision
+
+
+def _taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
+    return _entered(situation, situation.procedure.after_acceptance.code)
+
+
+def _provisionally_taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
+    days = situation.procedure.provisional_days or 1
+    # whoever has shown their papers at the counter hears there what is to follow
+    is_present = situation.actor.channel == states.COUNTER and bool(situation.details.seen)
+    return (
+        _taken_up(situation, moved)
+        | _last_day(situation, days)
+        | {"reach": request_delivery.INFORMED if is_present else None}
+    )
+
+
+def _asked(situation: Situation, moved: Case) -> dict[str, Any]:
+    before = situation.case.status
+    return {
+        "status_before_correction": before,
+        "asked_at": situation.at,
+    } | _last_day(situation, situation.rules.answer_days)
+
+
+def _suspended(situation: Situation, moved: Case) -> dict[str, Any]:
+    appointment = situation.details.appointment
+    return {"appointment_on": appointment.on if appointment else None}
+
+
+def _finished(situation: Situation, moved: Case) -> dict[str, Any]:
+    return _entered(situation, _next_step(situation))
+
+
+def _claimed(situation: Situation, moved: Case) -> dict[str, Any]:
+    return {"assignee": situation.actor.hand}
+
+
+def _assigned(situation: Situation, moved: Case) -> dict[str, Any]:
+    return _taken_back(situation.case) | {"assignee": situation.details.to}
+
+
+def _released(situation: Situation, moved: Case) -> dict[str, Any]:
+    return _taken_back(situation.case) | {"assignee": None}
+
+
+def _taken_back(case: Case) -> dict[str, Any]:
+    """Return the fields of a case that somebody takes from a department's system, if it has the case now."""
+    return {"system": None} if case.is_with_system else {}
+
+
+def _delegated(situation: Situation, moved: Case) -> dict[str, Any]:
+    return handled_by(situation.case, handler_of(moved, str(situation.details.to)))
+
+
+def _handed_back(situation: Situation, moved: Case) -> dict[str, Any]:
+    return handled_by(situation.case, handler_of(moved, _own_department(situation)))
+
+
+def _transferred(situation: Situation, moved: Case) -> dict[str, Any]:
+    """Return the fields of a case that is transferred to another office.
+
+    Its time limit does not change, because a wrong filing is not only the applicant's mistake.
+    """
+    details = situation.details
+    region = details.region or situation.case.region
+    return {"department": details.to, "region": region, "handler": None, "assignee": None, "system": None}
+
+
+def _passed_on(situation: Situation, moved: Case) -> dict[str, Any]:
+    return {"papers": states.RESULT_UNDER_WAY if moved.status == states.CLOSED else states.UNDER_WAY}
+
+
+def _papers_received(situation: Situation, moved: Case) -> dict[str, Any]:
+    is_result = situation.case.papers == states.RESULT_UNDER_WAY
+    return {"papers": states.RESULT_AT_HALL if is_result else states.RECEIVED}
+
+
+def _papers_returned(situation: Situation, moved: Case) -> dict[str, Any]:
+    return {"papers": states.RETURNED}
+
+
+def _delivered(situation: Situation, moved: Case) -> dict[str, Any]:
+    return {"delivered_by": situation.details.way}
+
+
+def _reopened(situation: Situation, moved: Case) -> dict[str, Any]:
+    procedure = situation.procedure
+    step = procedure.step(moved.step, moved.status)
+    if moved.status == states.SUBMITTED and not procedure.precedes_acceptance(step):
+        step = procedure.acceptance
+    again: dict[str, Any] = {"delivered_by": None, "reopened_at": situation.at}
+    if situation.case.decision == "approved":
+        # a new round of correction begins: the review may have found something that nobody had asked for
+        again["asked_at"] = None
+    if situation.case.papers in (states.RESULT_UNDER_WAY, states.RESULT_AT_HALL):
+        # the hall has the old result, so the department has to send it the next one, too
+        again["papers"] = states.RECEIVED
+    if situation.actor.assignee != situation.case.system:
+        # an officer has seen what is wrong, and the system may no longer exist
+        again |= {"assignee": None, "system": None}
+    return _entered(situation, step.code) | again
+
+
+_EFFECTS: Final[Mapping[str, Callable[[Situation, Case], dict[str, Any]]]] = {
+    "accept": _taken_up,
+    "accept_provisionally": _provisionally_taken_up,
+    "request_correction": _asked,
+    "suspend": _suspended,
+    "finish_step": _finished,
+    "claim": _claimed,
+    "assign": _assigned,
+    "release": _released,
+    "delegate": _delegated,
+    "hand_back": _handed_back,
+    "deliver": _delivered,
+    "transfer": _transferred,
+    "pass_on": _passed_on,
+    "receive_papers": _papers_received,
+    "return_papers": _papers_returned,
+    "reopen": _reopened,
+}
+
+
+def _entered(situation: Situation, code: str) -> dict[str, Any]:
+    """Return the fields of a case that enters this step.
+
+    An officer and a delegation belonged to the previous step, so both end.
+    """
+    step = situation.procedure.steps[code]
+    handler = handler_of(situation.case, situation.procedure.department_of(step))
+    return {"step": code} | handled_by(situation.case, handler)
+
+
+def handled_by(case: Case, handler: str | None) -> dict[str, Any]:
+    """Return the fields of a case that this department handles from now on (`Case.handler`).
+
+    A department's system keeps a case through all steps of its department. The system of the competent department gets
+    it back from other departments, too, unless an officer has taken it back.
+    """
+    fields: dict[str, Any] = {"handler": handler, "assignee": None}
+    if case.is_with_system and case.handler is not None and handler != case.handler:
+        return fields | {"system": None}
+    stays = case.is_with_system if handler == case.handler else handler is None
+    return fields | ({"assignee": case.system} if stays else {})
+
+
+def handler_of(case: Case, department: str) -> str | None:
+    """Return what `Case.handler` has to be if this department handles the case: None for the competent department."""
+    return None if department == case.department else department
+
+
+def _own_department(situation: Situation) -> str:
+    return situation.procedure.department_of(situation.step)
+
+
+def _next_step(situation: Situation) -> str:
+    return situation.details.to or (situation.procedure.usual_after(situation.step) or situation.step).code
+
+
+def _last_day(situation: Situation, days: int) -> dict[str, Any]:
+    """Return the fields of a case that say by when the applicant has to answer.
+
+    This is the day that staff have given, or the last of this number of working days. If that day is a holiday, the
+    next working day counts (Civil Code, article 203).
+    """
+    today, given = day_of(situation.at), situation.details.until
+    # whether an earlier request has reached the applicant says nothing about this one
+    fields: dict[str, Any] = {"answer_from": None, "answer_days": None, "reach": None}
+    if given is not None:
+        return fields | {"answer_by": add_days(situation.calendar, given, 0)}
+    return fields | {"answer_by": add_days(situation.calendar, today, days), "answer_from": today, "answer_days": days}
+
+
+def _in_role(situation: Situation) -> Actor:
+    actor, case = situation.actor, situation.case
+    if actor == SYSTEM:
+        return actor
+    parts = parts_for(actor, case, situation.action)
+    role = next(part for part in parts if _fits(situation, part))
+    return replace(actor, roles=()) if role == CITIZEN else actor.as_staff(role)
+
+
+def _fits(situation: Situation, part: str) -> bool:
+    allows, status = situation.procedure.allows, situation.case.status
+    return not situation.action.of_step or allows(situation.step, status, situation.name, part)

@@ -1,0 +1,110 @@
+"""Returns reports about the access log. Citizens see their own together with the log, and auditors see all."""
+
+from __future__ import annotations
+
+import uuid
+from datetime import UTC, datetime
+from typing import Any
+
+from contracts.errors import Fault, InvalidInput, NotFound
+from services.identity.access_disputes import store
+from services.identity.access_disputes.commands import note_reading
+from services.identity.access_disputes.domain import ANSWERED, OPEN, PURPOSE, STATES
+from services.identity.accounts.roles import require_auditor
+from services.identity.audit_log import pagination
+from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.transaction import Transaction
+
+
+def add_reports(tx: Transaction, page: dict[str, Any]) -> dict[str, Any]:
+    """Add `report` to each entry on a page of the citizen's own access log. This is what the citizen has reported about
+    the entry, or None."""
+    seal = tx.keys.seal(PURPOSE)
+    rows = store.list_of_entries(tx.session, [entry["id"] for entry in page["items"]])
+    found = {row.entry: _own_view(seal, row) for row in rows}
+    return page | {"items": [entry | {"report": found.get(entry["id"])} for entry in page["items"]]}
+
+
+def list_own(tx: Transaction, account: str) -> list[dict[str, Any]]:
+    """Return all reports that a person has made about the access log, with the answers. They are part of the file with
+    which people can download their own data."""
+    seal = tx.keys.seal(PURPOSE)
+    return [_own_view(seal, row) | {"entry": row.entry} for row in store.list_of_account(tx.session, account)]
+
+
+def _own_view(seal: Seal, row: Any) -> dict[str, Any]:
+    return _state(row) | {"reason": _open(seal, row.id, row.reason), "answer": _open(seal, row.id, row.answer)}
+
+
+def list_reports(tx: Transaction, state: str, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    """Return a page of the citizens' reports about the access log, without their texts. Reports without an answer come
+    in the order in which they are due, and answered ones with the newest first.
+
+    Raise `InvalidInput`, or `NotPermitted` unless the caller is an auditor.
+    """
+    require_auditor(tx.actor)
+    if state not in STATES:
+        raise InvalidInput([Fault(pointer="/state", rule="enum", value=list(STATES))])
+    size, place = pagination.require_limit(limit), pagination.read_cursor(cursor)
+    load = store.list_open if state == OPEN else store.list_answered
+    rows = load(tx.session, place, size + 1)
+    last = rows[size - 1] if len(rows) > size else None
+    following = pagination.cursor(last.reported_at if state == OPEN else last.answered_at, last.id) if last else None
+    return {"items": [_listed(row, tx.now) for row in rows[:size]], "next": following}
+
+
+def get_report(tx: Transaction, report: str) -> dict[str, Any]:
+    """Return a citizen's whole report about the access log, with the person who viewed the citizen's data. Raise
+    `NotFound`, or `NotPermitted` unless the caller is an auditor.
+
+    The citizen's access log gets an entry which says that an auditor has read the report.
+    """
+    require_auditor(tx.actor)
+    try:
+        row = store.get(tx.session, str(uuid.UUID(report)))
+    except ValueError:
+        row = None
+    if row is None:
+        raise NotFound("look-report", report)
+    note_reading(tx, row.account)
+    shown = _listed(row, tx.now) | _own_view(tx.keys.seal(PURPOSE), row)
+    return shown | {
+        "account": row.account,
+        "viewer": row.viewer,
+        "viewer_name": row.viewer_name,
+        "client_id": row.client,
+        "channel": row.channel,
+        "number": row.number,
+        "purpose": row.purpose,
+        "hall": row.hall,
+        "detail": row.detail,
+        "may_answer": row.answered_at is None and tx.actor.subject not in (row.account, row.viewer),
+    }
+
+
+def _listed(row: Any, now: datetime) -> dict[str, Any]:
+    is_late = row.answered_at is None and now > row.due_at
+    entry = {"at": _moment(row.at), "what": row.what, "role": row.role, "department": row.department}
+    return _state(row) | entry | {"id": row.id, "is_late": is_late}
+
+
+def _state(row: Any) -> dict[str, Any]:
+    return {
+        "state": OPEN if row.answered_at is None else ANSWERED,
+        "reported_at": _moment(row.reported_at),
+        "due_at": _moment(row.due_at),
+        "answered_at": _moment(row.answered_at) if row.answered_at else None,
+    }
+
+
+def _open(seal: Seal, report: str, sealed: bytes | None) -> str | None:
+    """Return the decrypted text of a report or an answer, or None if there is none. If it cannot be decrypted, return
+    None, too, so that the rest of the page can be shown."""
+    try:
+        return None if sealed is None else seal.open(bytes(sealed), report.encode()).decode()
+    except SealedOtherwise:
+        return None
+
+
+def _moment(at: datetime) -> str:
+    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

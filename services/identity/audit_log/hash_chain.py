@@ -1,0 +1,181 @@
+"""Gives new entries of the access log their position and hash, which is called sealing, and checks the hashes of the
+whole log. Only one process at a time seals entries.
+
+The last position and hash are also saved encrypted. So somebody who can write to the database but does not have the key
+cannot make a shorter or changed log that passes the check.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+from dataclasses import dataclass
+
+from chassis.db.database import Database, Session
+from services.identity import metrics
+from services.identity.audit_log import prune_records, store
+from services.identity.audit_log.domain import FIRST, Cut, Link
+from services.identity.audit_log.prune_records import CutNotSealed
+from services.identity.encryption import Seal, SealedOtherwise
+
+log = logging.getLogger(__name__)
+
+PURPOSE = "access-log"
+BATCH = 1_000
+
+
+class EndNotSealed(Exception):
+    """The encrypted record of the access log's last hash is missing although there are entries with hashes, or it
+    cannot be decrypted. The argument says which."""
+
+
+def seal_new_entries(database: Database, seal: Seal) -> int:
+    """Give new entries of the access log their position and hash, and return how many there were.
+
+    If the encrypted record of the last hash is missing or wrong, somebody may have changed the log. Then no entry gets
+    a hash, because that would hide the change.
+    """
+    count = 0
+    try:
+        while True:
+            with database.transaction() as session:
+                waiting = store.count_unsealed(session)
+                done = _seal_batch(session, seal) if waiting else 0
+                metrics.access_log_unsealed.set(waiting - done)
+            count += done
+            if done < BATCH:
+                break
+    except EndNotSealed as error:
+        metrics.access_log_seal_failed.set(1)
+        log.error("new entries of the access log cannot be sealed: %s; see docs/access-log.md", error)  # noqa: TRY400
+        return count
+    metrics.access_log_seal_failed.set(0)
+    return count
+
+
+def _seal_batch(session: Session, seal: Seal) -> int:
+    if not store.try_lock(session):
+        return 0
+    new = store.load_unsealed(session, BATCH)
+    link, links = load_end(session, seal), []
+    for entry in new:
+        link = link.followed_by(entry)
+        links.append(link)
+    if links:
+        store.save_links(session, [entry.id for entry in new], links)
+        save_end(session, seal, link)
+    return len(new)
+
+
+def load_end(session: Session, seal: Seal) -> Link:
+    """Return the last position and hash of the access log, from their encrypted record. Raise `EndNotSealed` if the
+    record is missing or cannot be decrypted."""
+    sealed, last = store.load_head(session)
+    return _opened(seal, sealed, last)
+
+
+def save_end(session: Session, seal: Seal, link: Link) -> None:
+    store.save_head(session, seal.close(json.dumps([link.position, link.hash.hex()]).encode()))
+
+
+def _opened(seal: Seal, sealed: bytes | None, last: int) -> Link:
+    if sealed is None:
+        if last:
+            raise EndNotSealed("the sealed record of the last entry is missing")
+        return FIRST
+    try:
+        position, digest = json.loads(seal.open(sealed))
+    except SealedOtherwise as error:
+        raise EndNotSealed(
+            "the sealed record of the last entry cannot be opened: it was altered, or sealed with another key"
+        ) from error
+    return Link(position, bytes.fromhex(digest))
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The result of a check of the access log's hashes. `fault` says where the first error is, or is None. `end` is the
+    last position and hash before the error.
+
+    `unsealed` is how many new entries have no hash yet. `cut` is the last removal of old entries, if there was one.
+    """
+
+    end: Link
+    unsealed: int
+    fault: str | None = None
+    cut: Cut | None = None
+
+
+def verify(database: Database, seal: Seal, known: Link | None = None) -> Report:
+    """Check the hashes of the whole access log, in several transactions. Entries may be added and old ones removed
+    during the check.
+
+    `known` is the `end` of an earlier report, and the log must still contain it. Without `known`, the check cannot
+    notice that somebody has set back the whole log, together with the encrypted record of its end, to an earlier state.
+    If the entry of `known` is so old that it was removed, it is not checked.
+    """
+    link, cut, fault, is_last, unsealed = FIRST, None, None, False, 0
+    while not is_last:
+        with database.transaction() as session:
+            fault, is_last, following = _walk(session, seal, link, known)
+            # read the last removal after the entries, so that it is known if entries were removed during this check
+            newest = store.load_newest_cut(session)
+            if newest is not None and newest[0].last.position > link.position:
+                fault, is_last, cut = _check_cuts(session, seal)
+                following = cut.last if cut else link
+            link = following
+            unsealed = store.count_unsealed(session) if is_last else 0
+    if fault is None and known is not None and known.position > link.position:
+        fault = f"entries {link.position + 1} to {known.position}, which were there before, are missing at the end"
+    return Report(link, unsealed, fault, cut)
+
+
+def _check_cuts(session: Session, seal: Seal) -> tuple[str | None, bool, Cut | None]:
+    try:
+        return None, False, prune_records.check_all(session, seal)
+    except CutNotSealed as error:
+        return str(error), True, None
+
+
+def _walk(session: Session, seal: Seal, link: Link, known: Link | None) -> tuple[str | None, bool, Link]:
+    """Check the hashes of the next entries of the access log. Return the error or None, whether the check is complete,
+    and the last position and hash without an error."""
+    sealed, last = store.load_head(session)
+    try:
+        end = _opened(seal, sealed, last)
+    except EndNotSealed as error:
+        return str(error), True, link
+    if last > end.position:
+        return f"entry {end.position + 1} was not added by OneHall: it comes after the last sealed entry", True, link
+    rows = store.load_sealed(session, link.position, BATCH)
+    # leave out entries that got their hash after we read the end. They belong to the next batch
+    for stored, entry in ((stored, entry) for stored, entry in rows if stored.position <= end.position):
+        following = link.followed_by(entry)
+        if (fault := fault_of(stored, following) or _fault_of_known(stored, known)) is not None:
+            return fault, True, link
+        link = following
+    if rows and link.position < end.position:
+        return None, False, link
+    return _fault_at_end(link, end), True, link
+
+
+def fault_of(stored: Link, expected: Link) -> str | None:
+    """Return what is wrong with an entry's position and hash, or None. `stored` is what the database has, and
+    `expected` is what we have calculated from all entries up to this one."""
+    if stored.position != expected.position:
+        return f"entry {expected.position} is missing"
+    if stored.hash != expected.hash:
+        return f"entry {stored.position} was altered, or is not the one that was there"
+    return None
+
+
+def _fault_of_known(stored: Link, known: Link | None) -> str | None:
+    if known is not None and stored.position == known.position and stored.hash != known.hash:
+        return f"entry {stored.position} is not the one that was there before"
+    return None
+
+
+def _fault_at_end(link: Link, end: Link) -> str | None:
+    if link.position < end.position:
+        return f"entries {link.position + 1} to {end.position} are missing at the end"
+    return None if link.hash == end.hash else f"entry {link.position} is not the one that was sealed as the end"

@@ -1,0 +1,90 @@
+"""Checks once a day whether somebody has changed the access log, and shows auditors the result.
+
+This does not replace `onehall audit verify --known`. If somebody sets the whole log back to an earlier state, only a
+hash that is kept outside the database can show it.
+"""
+
+from __future__ import annotations
+
+import logging
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+from sqlalchemy import insert, select
+
+from chassis.db import deduplication
+from chassis.db.database import Database, Session
+from services.identity import metrics
+from services.identity.audit_log import store
+from services.identity.audit_log.hash_chain import EndNotSealed, Report, load_end, verify
+from services.identity.audit_log.tables import checks
+from services.identity.encryption import Seal
+
+log = logging.getLogger(__name__)
+
+EACH = timedelta(hours=23)
+A_WALK = timedelta(minutes=50)
+"""How much time one replica of the service has to check the access log. After that, another replica may begin the check
+again."""
+
+
+def check_daily(database: Database, seal: Seal, now: datetime) -> Report | None:
+    """Check the hashes of the access log once a day. Only one replica of the service does it. Return None if another
+    one is checking now, or if today's check is done. If a replica stops before the end, another one begins the check
+    again."""
+    with database.transaction() as session:
+        last = _last(session)
+        if last is not None:
+            # set this process's metric also if another process made the last check. Otherwise an alert would not end in
+            # all processes
+            metrics.access_log_broken.set(0 if last.fault is None else 1)
+            if now - last.checked_at < EACH:
+                return None
+        if not deduplication.claim(session, [deduplication.key_of("access-log-check")], A_WALK, now):
+            return None
+    report = verify(database, seal)
+    if report.fault is not None:
+        log.error("the access log is broken: %s; see docs/access-log.md", report.fault)
+    with database.transaction() as session:
+        note_check(session, report, now)
+    metrics.access_log_broken.set(0 if report.fault is None else 1)
+    return report
+
+
+def note_check(session: Session, report: Report, now: datetime) -> None:
+    row = {"checked_at": now, "position": report.end.position, "fault": report.fault}
+    session.execute(insert(checks).values(row))
+
+
+def get_chain(session: Session, seal: Seal) -> dict[str, Any]:
+    """Return what auditors see about the access log: how many entries it has, the newest hash, and the result of the
+    last check. If new entries can no longer be added to the chain of hashes, `end` is None and `fault` says why."""
+    fault: str | None = None
+    end = None
+    try:
+        end = load_end(session, seal)
+    except EndNotSealed as error:
+        fault = str(error)
+    newest = store.load_newest_cut(session)
+    cut = newest[0] if newest else None
+    last = _last(session)
+    return {
+        "end": str(end) if end else None,
+        "kept": end.position - (cut.last.position if cut else 0) if end else None,
+        "unsealed": store.count_unsealed(session),
+        "fault": fault,
+        "cut": {"before": _moment(cut.before), "count": cut.last.position} if cut else None,
+        "checked": _checked(last) if last else None,
+    }
+
+
+def _last(session: Session) -> Any | None:
+    return session.execute(select(checks).order_by(checks.c.id.desc()).limit(1)).first()
+
+
+def _checked(row: Any) -> dict[str, Any]:
+    return {"at": _moment(row.checked_at), "position": row.position, "fault": row.fault}
+
+
+def _moment(at: datetime) -> str:
+    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

@@ -1,0 +1,60 @@
+"""Records which old entries were removed from the access log. Each removal is called a cut.
+
+The record of a cut is encrypted, and its hash also covers the cuts before it. So somebody who can write to the database
+but does not have the key cannot remove entries and make it look like a regular cut.
+"""
+
+from __future__ import annotations
+
+from chassis.db.database import Session
+from services.identity.audit_log import store
+from services.identity.audit_log.domain import Cut
+from services.identity.encryption import Seal, SealedOtherwise
+
+
+class CutNotSealed(Exception):
+    """The record of a cut, which removed old entries from the access log, is missing, was changed, or was not made by
+    this service. The argument says which."""
+
+
+def place_of(number: int) -> bytes:
+    """Return a text that is encrypted together with the record of one removal of old entries (a cut). If somebody uses
+    the record for another removal, it cannot be decrypted there."""
+    return f"cut {number}".encode()
+
+
+def save(session: Session, seal: Seal, cut: Cut) -> None:
+    store.cut_off(session, cut, seal.close(cut.digest, place_of(cut.number)))
+
+
+def load_last(session: Session, seal: Seal) -> Cut | None:
+    """Return the record of the last removal of old entries, or None if there was none. Raise `CutNotSealed` if the
+    record was changed."""
+    newest = store.load_newest_cut(session)
+    if newest is None:
+        return None
+    _require_sealed(seal, *newest)
+    return newest[0]
+
+
+def check_all(session: Session, seal: Seal) -> Cut | None:
+    """Check the records of all removals of old entries: that each one follows the one before and was not changed.
+    Return the last one, or None if there is none. Raise `CutNotSealed`."""
+    previous: Cut | None = None
+    for cut, sealed in store.load_cuts(session):
+        if cut != Cut.after(previous, cut.last, cut.before, cut.cut_at):
+            raise CutNotSealed(f"the record of removal {cut.number} was altered, or the one before it is missing")
+        _require_sealed(seal, cut, sealed)
+        previous = cut
+    return previous
+
+
+def _require_sealed(seal: Seal, cut: Cut, sealed: bytes) -> None:
+    try:
+        digest = seal.open(sealed, place_of(cut.number))
+    except SealedOtherwise as error:
+        raise CutNotSealed(
+            f"the record of removal {cut.number} was not made by OneHall, or was sealed with another key"
+        ) from error
+    if digest != cut.digest:
+        raise CutNotSealed(f"the record of removal {cut.number} was altered")

@@ -1,0 +1,85 @@
+"""Removes entries from the access log when they are old enough. The hashes of the other entries can still be checked.
+
+Entries are removed in groups, each in its own transaction: the group's hashes are checked, its last hash is saved
+encrypted, and then its entries are deleted. A group that somebody has changed is never removed, because it is the only
+proof of the change.
+"""
+
+from __future__ import annotations
+
+import logging
+from datetime import datetime
+
+from chassis.db.database import Database, Session
+from services.identity import metrics
+from services.identity.audit_log import prune_records, store
+from services.identity.audit_log.domain import FIRST, Cut, Link, kept_since
+from services.identity.audit_log.hash_chain import EndNotSealed, fault_of, load_end
+from services.identity.audit_log.prune_records import CutNotSealed
+from services.identity.encryption import Seal
+
+log = logging.getLogger(__name__)
+
+SEGMENT = 10_000
+"""How many entries of the access log are removed in one transaction. If the process is stopped before the end of it,
+only a second's work is lost."""
+BATCH = 1_000
+
+
+class ChainBroken(Exception):
+    """Old entries of the access log cannot be removed, because somebody has changed or deleted one of them. The
+    argument says which."""
+
+
+def prune(database: Database, seal: Seal, years: int, now: datetime) -> int:
+    """Remove the entries of the access log that are more than `years` old, and return how many there were. If several
+    replicas of the service do this at the same time, only one removes entries."""
+    before, count = kept_since(now, years), 0
+    try:
+        while True:
+            with database.transaction() as session:
+                done = _cut_segment(session, seal, before, now)
+            if not done:
+                break
+            count += done
+            metrics.access_log_pruned.inc(done)
+    except (ChainBroken, CutNotSealed, EndNotSealed) as error:
+        metrics.access_log_prune_failed.set(1)
+        log.error("old entries of the access log cannot be removed: %s; see docs/access-log.md", error)  # noqa: TRY400
+        return count
+    metrics.access_log_prune_failed.set(0)
+    return count
+
+
+def _cut_segment(session: Session, seal: Seal, before: datetime, now: datetime) -> int:
+    if not store.try_lock_cuts(session):
+        return 0
+    previous = prune_records.load_last(session, seal)
+    start = previous.last if previous else FIRST
+    last = _walk(session, start, load_end(session, seal), before)
+    if last == start:
+        return 0
+    prune_records.save(session, seal, Cut.after(previous, last, before, now))
+    return last.position - start.position
+
+
+def _walk(session: Session, link: Link, end: Link, before: datetime) -> Link:
+    """Return the position and hash (`Link`) up to which entries can be removed now, because they are old enough. Their
+    hashes are checked for this.
+
+    Entries are removed in the order of their positions. An old entry that was added late stands behind younger ones,
+    and is removed together with them.
+    """
+    until = min(link.position + SEGMENT, end.position)
+    while link.position < until:
+        rows = store.load_sealed(session, link.position, min(BATCH, until - link.position))
+        for stored, entry in rows:
+            if entry.at >= before:
+                return link
+            following = link.followed_by(entry)
+            if (fault := fault_of(stored, following)) is not None:
+                raise ChainBroken(fault)
+            link = following
+        if not rows:
+            raise ChainBroken(f"entry {link.position + 1} is missing")
+    return link

@@ -1,0 +1,44 @@
+"""The remote calls, events and timers of the access log. Auditors read lists, other services report who viewed data,
+and timers add, check and remove entries."""
+
+from __future__ import annotations
+
+from chassis.db.database import Session
+from chassis.runtime.event_handlers import on_event
+from chassis.runtime.timer import timer
+from chassis.util import clock
+from contracts.envelope import Envelope
+from services.identity.audit_log import commands as access_log_commands
+from services.identity.audit_log import hash_chain as access_log_sealing
+from services.identity.audit_log import integrity_check
+from services.identity.audit_log import queries as access_log_queries
+from services.identity.audit_log import retention as access_log_retention
+from services.identity.base import IdentityBase, rpc_in_transaction
+
+
+class AccessLogEntrypoints(IdentityBase):
+    list_staff_changes = rpc_in_transaction(access_log_queries.list_staff_changes)
+    list_counter_accounts = rpc_in_transaction(access_log_queries.list_counter_accounts)
+
+    @on_event("data.viewed")
+    def on_data_viewed(self, session: Session, envelope: Envelope) -> None:
+        access_log_commands.take_over_look(session, envelope)
+
+    @timer(interval=5)
+    def seal_access_log(self) -> None:
+        """Give new entries of the access log their position and hash. The timer runs in every replica of the service,
+        but only one does the work at a time."""
+        access_log_sealing.seal_new_entries(self.database, self._keys().seal(access_log_sealing.PURPOSE))
+
+    @timer(interval=3600, ends_things=True)
+    def prune_access_log(self) -> None:
+        """Remove entries from the access log that are older than the setting allows. The timer runs in every replica of
+        the service, but only one does the work at a time."""
+        seal, years = self._keys().seal(access_log_sealing.PURPOSE), self.settings.access_log_years
+        access_log_retention.prune(self.database, seal, years, clock.now())
+
+    @timer(interval=3600)
+    def check_access_log(self) -> None:
+        """Check the hashes of the access log. The timer runs every hour in every replica of the service, but only one
+        replica makes the check, and only once a day."""
+        integrity_check.check_daily(self.database, self._keys().seal(access_log_sealing.PURPOSE), clock.now())

@@ -1,0 +1,161 @@
+"""Signs people in with a passkey, either alone or as the second factor after the password."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+from webauthn import (
+    base64url_to_bytes,
+    generate_authentication_options,
+    options_to_json,
+    verify_authentication_response,
+)
+from webauthn.helpers.exceptions import WebAuthnException
+from webauthn.helpers.structs import UserVerificationRequirement
+
+from chassis.db import deduplication
+from contracts import security
+from contracts.actors import CHANNELS
+from contracts.errors import Fault, InvalidInput, SignInRefused
+from services.identity.account_recovery.waiting_period import lock as lock_recoveries
+from services.identity.auth_factors import store
+from services.identity.auth_factors.domain import PASSKEY, PendingSignIn, amr_after
+from services.identity.auth_factors.passkeys import SIGN_IN, begin_ceremony, descriptor, parse, require_relying_party
+from services.identity.encryption import hash_secret
+from services.identity.login import two_factor
+from services.identity.login.browser_session import Browser, open_session
+from services.identity.rate_limits.domain import PASSKEY_ADDRESS
+from services.identity.rate_limits.limiter import require_tries
+from services.identity.security_notices.commands import note_change
+from services.identity.store import lock_account
+from services.identity.transaction import Call, Transaction
+
+_COPY_TOLD_EACH = timedelta(days=1)
+
+
+def begin_sign_in(tx: Transaction, pending: str | None = None) -> dict[str, str]:
+    """Begin a sign-in with a passkey. Return `options` for the browser's function `navigator.credentials.get`, and
+    `ceremony`, an id that the browser must send back.
+
+    `pending` is the secret of a sign-in for which the person has already given the password. Without it, the passkey
+    itself says who signs in. Raise `TooManyAttempts` if there were too many from the caller's IP address.
+    """
+    party = require_relying_party(tx)
+    require_tries(tx, tx.keys.limits.of_address(PASSKEY_ADDRESS))
+    subject = two_factor.require_pending(tx, pending).subject if pending else None
+    known = store.list_passkeys(tx.session, subject) if subject else []
+    options = generate_authentication_options(
+        rp_id=party.id,
+        allow_credentials=[descriptor(row) for row in known],
+        user_verification=UserVerificationRequirement.REQUIRED,
+    )
+    ceremony = begin_ceremony(tx, SIGN_IN, subject, options.challenge)
+    return {"ceremony": ceremony, "options": options_to_json(options)}
+
+
+def finish_sign_in(
+    call: Call, ceremony: str, credential: str, browser: Browser, *, pending: str | None = None
+) -> dict[str, Any]:
+    """Check the passkey's answer, and open the session. Raise `SignInRefused`, which does not say what was wrong."""
+    if browser.channel not in CHANNELS:
+        raise InvalidInput([Fault(pointer="/channel", rule="enum", value=browser.channel)])
+    with call.transaction() as tx:
+        begun = store.take_ceremony(tx.session, hash_secret(ceremony), SIGN_IN, tx.now)
+    if begun is None:
+        raise SignInRefused
+    with call.transaction() as tx:
+        waiting = two_factor.require_pending(tx, pending, lock=True) if pending else None
+        if begun.subject != (waiting.subject if waiting else None):
+            raise SignInRefused
+        row = _verified(tx, begun, credential)
+        if row.is_copy:
+            _tell_of_copy(tx, row)
+            opened = None
+        else:
+            opened = _open_session(tx, row, waiting, browser)
+    # raise the error after the transaction, because the notice to the owner about a copied passkey must be saved
+    if opened is None:
+        raise SignInRefused
+    return opened
+
+
+def _open_session(tx: Transaction, row: _Proved, waiting: PendingSignIn | None, browser: Browser) -> dict[str, Any]:
+    store.use_passkey(tx.session, row.id, row.sign_count, is_backed_up=row.is_backed_up, now=tx.now)
+    if waiting is not None:
+        return two_factor.complete(tx, waiting, browser, PASSKEY, is_backed_up=row.is_backed_up)
+    amr = amr_after((), PASSKEY, is_backed_up=row.is_backed_up)
+    return open_session(tx, row.subject, browser, browser.request_id, amr)
+
+
+def _tell_of_copy(tx: Transaction, row: _Proved) -> None:
+    """Tell the owner that somebody has used a copy of their passkey. They are told at most once a day."""
+    if deduplication.claim(tx.session, [deduplication.key_of("passkey-copied", row.id)], _COPY_TOLD_EACH, tx.now):
+        note_change(tx, row.subject, security.PASSKEY_COPIED)
+
+
+@dataclass(frozen=True, slots=True)
+class _Proved:
+    id: str
+    subject: str
+    sign_count: int
+    is_backed_up: bool
+    is_copy: bool
+
+
+def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
+    """Check the browser's answer, and return the passkey that has signed it, and whether it was a copy of the passkey.
+    Raise `SignInRefused`."""
+    party = require_relying_party(tx)
+    try:
+        parsed = parse(credential)
+    except InvalidInput:
+        raise SignInRefused from None
+    credential_id = str(parsed.get("id"))[:1_500]
+    if begun.subject is None:
+        _lock_owner(tx, credential_id)
+    row = store.get_passkey(tx.session, credential_id)
+    if row is None or begun.subject not in (None, row.subject) or not _is_handle(parsed, row, begun):
+        raise SignInRefused
+    try:
+        proved = verify_authentication_response(
+            credential=parsed,
+            expected_challenge=bytes(begun.challenge),
+            expected_rp_id=party.id,
+            expected_origin=party.origin,
+            credential_public_key=bytes(row.public_key),
+            # compare the counter below instead of here, because the owner must be told about a copy, and the library's
+            # error would not say whose passkey it is
+            credential_current_sign_count=0,
+            require_user_verification=True,
+        )
+    except (WebAuthnException, ValueError, KeyError, TypeError):
+        raise SignInRefused from None
+    # each use of a passkey raises its counter. If it has not risen, there is a copy of the passkey (WebAuthn, section
+    # 7.2, step 22). If it is always 0, the passkey does not count
+    count = proved.new_sign_count
+    is_copy = (count != 0 or row.sign_count != 0) and count <= row.sign_count
+    return _Proved(row.id, row.subject, count, proved.credential_backed_up, is_copy)
+
+
+def _lock_owner(tx: Transaction, credential_id: str) -> None:
+    """Lock the account before its passkey, as the owner's answer "this was not me" does. Otherwise the two could wait
+    for each other, and the answer would fail."""
+    owner = store.find_owner(tx.session, credential_id)
+    if owner is not None:
+        lock_recoveries(tx.session, owner)
+        lock_account(tx.session, owner)
+
+
+def _is_handle(parsed: dict[str, Any], row: Any, begun: Any) -> bool:
+    """Return whether the passkey's answer names its owner (the user handle; WebAuthn, section 7.2, step 6).
+
+    The answer need not name anybody if the person has already given their password.
+    """
+    response = parsed.get("response")
+    handle = response.get("userHandle") if isinstance(response, dict) else None
+    try:
+        return base64url_to_bytes(str(handle)) == row.subject.encode() if handle else begun.subject is not None
+    except ValueError:
+        return False

@@ -1,0 +1,40 @@
+"""Signs people in with a password.
+
+Checking a password takes 25 ms. So it is done between two transactions, and no database connection waits for it.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from contracts.actors import CHANNELS
+from contracts.errors import Fault, InvalidInput, SignInRefused
+from services.identity import password_hashing, store
+from services.identity.accounts.domain import normalize_username
+from services.identity.login import two_factor
+from services.identity.login.browser_session import Browser
+from services.identity.transaction import Call
+
+
+def sign_in(call: Call, username: str, password: str, browser: Browser) -> dict[str, Any]:
+    """Check the password and open a session. If a second factor is needed first, return `pending`, a secret by which
+    `second_step` finds the sign-in. Raise `SignInRefused`. This takes the same time, whether the user name or the
+    password is wrong."""
+    if browser.channel not in CHANNELS:
+        raise InvalidInput([Fault(pointer="/channel", rule="enum", value=browser.channel)])
+    with call.transaction() as tx:
+        known = store.get_password_hash(tx.session, normalize_username(username) or "")
+    subject, password_hash = known or ("", None)
+    if not call.offload(password_hashing.is_password, password_hash, password) or password_hash is None:
+        raise SignInRefused
+    is_outdated = password_hashing.is_outdated(password_hash)
+    stronger_hash = call.offload(password_hashing.hash_password, password) if is_outdated else None
+    with call.transaction() as tx:
+        begun = two_factor.begin(tx, subject, browser)
+        # check the hash again. If the password was changed in the meantime, all sessions have ended, and the old
+        # password must not open a new one
+        if not store.has_password_hash(tx.session, subject, password_hash):
+            raise SignInRefused
+        if stronger_hash is not None:
+            store.replace_password_hash(tx.session, subject, password_hash, stronger_hash)
+        return begun

@@ -1,0 +1,107 @@
+"""People who came back from an upstream, and must answer a question before they are signed in."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+from contracts import identity_documents
+from contracts.errors import SessionEnded
+from services.identity import store as identity_store
+from services.identity.counter_presence.domain import mask_name
+from services.identity.encryption import hash_secret, new_secret
+from services.identity.identifiers.domain import mask
+from services.identity.login import account_matching
+from services.identity.transaction import Transaction
+from services.identity.upstreams import encrypted_response, store
+from services.identity.upstreams.base import Person
+from services.identity.upstreams.domain import ARRIVALS, Why
+from services.identity.upstreams.encrypted_response import Answer
+
+LIFETIME = timedelta(minutes=30)
+"""How long a person who came back from an upstream has to answer our question. Some sign in to another account
+meanwhile."""
+
+
+@dataclass(frozen=True, slots=True)
+class Arrival:
+    """Somebody who came back from an upstream, and `why` they see a page first. `next` is the page to which they go
+    then, and `request` the client's request because of which they sign in. `needs_proof` says that this request
+    needs a fresher sign-in than the upstream has given."""
+
+    answer: Answer
+    why: Why
+    channel: str
+    next: str
+    request: str | None
+    needs_proof: bool = False
+
+
+def ask(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
+    """Keep the arrival until the person has answered. Return the secret by which their browser finds it."""
+    secret = new_secret()
+    said: dict[str, Any] = {
+        "answer": encrypted_response.pack(arrival.answer).decode(),
+        "why": arrival.why,
+        "channel": arrival.channel,
+        "next": arrival.next,
+        "request": arrival.request,
+    }
+    if arrival.needs_proof:
+        # release 0.4 refuses unknown keys, and has no such arrivals
+        said["needs_proof"] = True
+    kept = hash_secret(secret)
+    sealed = tx.keys.seal(ARRIVALS).close(json.dumps(said).encode(), kept.encode())
+    store.add_arrival(tx.session, kept, arrival.answer.upstream, sealed, tx.now + LIFETIME)
+    return {"arrival": secret, "max_age": int(LIFETIME.total_seconds())}
+
+
+def take_arrival(tx: Transaction, secret: str) -> Arrival:
+    """Return the arrival with this secret and delete it, so that it works only once. Raise `SessionEnded` if the person
+    took too long, or have answered before."""
+    return _open(tx, secret, store.take_arrival(tx.session, hash_secret(secret), tx.now))
+
+
+def _open(tx: Transaction, secret: str, sealed: bytes | None) -> Arrival:
+    opened = tx.keys.seal(ARRIVALS).open_unless_lost(sealed, hash_secret(secret).encode()) if sealed else None
+    if opened is None:
+        raise SessionEnded
+    said = json.loads(opened)
+    return Arrival(encrypted_response.unpack(said.pop("answer").encode()), Why(said.pop("why")), **said)
+
+
+def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
+    """Return what the person's page shows: `why`, the `upstream` and its `label`, their `name` and `number`, both
+    masked, and the page `next`. `match` says why they may have an account already (`existing_accounts`). Raise
+    `SessionEnded`."""
+    known = _open(tx, arrival, store.get_arrival(tx.session, hash_secret(arrival), tx.now))
+    person, upstream = known.answer.person, store.get(tx.session, known.answer.upstream)
+    document = document_of(person)
+    # some upstreams do not tell names, but whoever is asked must see as whom they would be signed in
+    linked = store.find_account(tx.session, known.answer.upstream, person.subject) if known.why is Why.ASKED else None
+    account = identity_store.get_account(tx.session, linked) if linked else None
+    name = person.name or (account.name if account else "")
+    is_new = known.why in (Why.NEW, Why.COUNTER)
+    match = account_matching.find_match(tx, person, document) if is_new else None
+    may_be_staff = is_new and match is None and account_matching.may_be_staff(tx, known.answer)
+    return {
+        # gateways of release 0.4 do not read `match`, and must offer the existing account
+        "why": Why.KNOWN if match else known.why,
+        "match": account_matching.STAFF if may_be_staff else match,
+        "upstream": known.answer.upstream,
+        "label": upstream.label if upstream else {},
+        "name": mask_name(name) if name else "",
+        "number": mask(*document) if document else "",
+        "next": known.next,
+    }
+
+
+def document_of(person: Person) -> tuple[str, str] | None:
+    """Return the identity document that the upstream has checked, in the spelling in which it is stored."""
+    if person.document is None:
+        return None
+    kind, number = person.document
+    spelled = identity_documents.spelled(kind, number)
+    return (kind, spelled) if spelled else None

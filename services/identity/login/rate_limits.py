@@ -1,0 +1,100 @@
+"""Limits how often somebody can try to sign in. This stops attackers who guess passwords, but does not lock people out
+in browsers that they have used before."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any
+
+from contracts import security
+from contracts.errors import SignInRefused
+from services.identity import password_hashing
+from services.identity import store as identity_store
+from services.identity.identifiers import lookup
+from services.identity.identifiers.lookup import Person
+from services.identity.rate_limits import device_cookies, limiter, store
+from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
+from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT, SIGN_IN_ADDRESS, SIGN_IN_DEVICE
+from services.identity.rate_limits.store import Bucket
+from services.identity.security_notices.commands import note_change
+from services.identity.transaction import Call, Transaction
+
+SignIn = Callable[[str], dict[str, Any]]
+"""A function that signs in the account with this user name, or raises `SignInRefused`."""
+
+
+def limit_sign_in(call: Call, said: str, password: str, device: str | None, sign_in: SignIn) -> dict[str, Any]:
+    """Call `sign_in` for the person whom the text `said` means, if there were not too many wrong passwords before.
+
+    `said` is a user name, phone number, email address or ID number. `device` is the cookie by which an account knows
+    this browser. If the result contains a session, it also contains a new cookie.
+
+    Raise `TooManyAttempts` if there were too many wrong passwords from the caller's IP address. This is checked first
+    and does not depend on `said`. For one account, wrong passwords are counted together, whichever of its names was
+    entered. If there were too many, the sign-in is refused as if the password were wrong, and takes the same time.
+    """
+    with call.transaction() as tx:
+        meant = lookup.list_named(tx.session, tx.keys.vault, said)
+    for person in meant[:-1]:
+        # this number or address of one person is also the user name of another. The password shows which of them signs
+        # in
+        with suppress(SignInRefused):
+            return _limit(call, said, person, password, device, sign_in)
+    return _limit(call, said, meant[-1] if meant else None, password, device, sign_in)
+
+
+def _limit(
+    call: Call, said: str, person: Person | None, password: str, device: str | None, sign_in: SignIn
+) -> dict[str, Any]:
+    with call.transaction() as tx:
+        taken, is_refused = _take_tries(tx, said, person, device)
+    if is_refused:
+        call.offload(password_hashing.is_password, None, password)
+        raise SignInRefused
+    # if this raises an error, the tries are not given back
+    answer = sign_in(person.username if person else "")
+    with call.transaction() as tx:
+        for bucket in taken:
+            # give them back one by one, in the order in which they were taken. So several sign-ins of one person do not
+            # block each other
+            store.put_back(tx.session, [bucket])
+        return remember_device(tx, answer, device)
+
+
+def remember_device(tx: Transaction, answer: dict[str, Any], device: str | None) -> dict[str, Any]:
+    """Add a cookie to the result of a sign-in (`answer`), by which the account knows this browser from now on. Without
+    a session in the result, because a second factor is still needed, it stays as it is.
+
+    If the browser is new to the account, the owner gets a notice. This happens in the same transaction, before anybody
+    can use the session.
+    """
+    if "session" not in answer:
+        return answer
+    seal = tx.keys.seal(KNOWN_DEVICES)
+    account = identity_store.get_account(tx.session, answer["subject"])
+    username = account.username if account else ""
+    is_known = device_cookies.find_device(seal, device, username, tx.now) is not None
+    # send no notice about the very first browser, because the person has registered there
+    if account and not is_known and not identity_store.is_first_sign_in(tx.session, account.subject):
+        note_change(tx, account.subject, security.NEW_DEVICE)
+    return answer | {"device": device_cookies.remember(seal, device, username, tx.now)}
+
+
+def _take_tries(tx: Transaction, said: str, person: Person | None, cookie: str | None) -> tuple[list[Bucket], bool]:
+    """Count one try to sign in. Return the counts (buckets) in which it was counted, and whether there were too many
+    tries for this account. If `said` means no existing account, the tries are counted for this text."""
+    session, now, keys = tx.session, tx.now, tx.keys.limits
+    known = device_cookies.find_device(tx.keys.seal(KNOWN_DEVICES), cookie, person.username if person else "", now)
+    if known is not None:
+        own = [keys.bucket(SIGN_IN_DEVICE, known.id)]
+        if not store.take(session, own, now):
+            return own, False
+        limiter.count([SIGN_IN_DEVICE])
+    # the browser is unknown, or it is known but has guessed too often. Both are limited in the same way
+    who = ("account", person.subject) if person else ("nobody", lookup.canonical(said))
+    address, account = keys.of_address(SIGN_IN_ADDRESS), [keys.bucket(SIGN_IN_ACCOUNT, *who)]
+    limiter.require_tries(tx, address)
+    refused = store.take(session, account, now)
+    limiter.count(refused)
+    return [*address, *account], bool(refused)

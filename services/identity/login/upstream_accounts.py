@@ -1,0 +1,166 @@
+"""Gives a person who came back from an upstream an account: a new one, or the one that they have already."""
+
+from __future__ import annotations
+
+import uuid
+from dataclasses import replace
+from typing import Any
+
+from chassis.messaging import outbox
+from contracts import identity_documents, typed
+from contracts.actors import SYSTEM
+from contracts.errors import Fault, InvalidInput
+from contracts.events import AccountRegistered
+from services.identity import password_hashing
+from services.identity import store as identity_store
+from services.identity.account_recovery import waiting_period
+from services.identity.accounts.domain import Account, new_username, require_valid_account
+from services.identity.assurance import CHECKED, IN_PERSON
+from services.identity.auth_factors.reauthentication import lock_fresh_owner
+from services.identity.auth_factors.sign_in_methods import has_password
+from services.identity.auth_factors.upstream_links import link
+from services.identity.identifiers import store as persons
+from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, normalize
+from services.identity.login.pending_upstream_logins import document_of, take_arrival
+from services.identity.persons import account_merge
+from services.identity.staff.role_sync import take_post
+from services.identity.text_validation import is_name, is_same_name
+from services.identity.transaction import Transaction
+from services.identity.upstreams import store
+from services.identity.upstreams.domain import NOT_FOR, Why
+from services.identity.upstreams.encrypted_response import Answer
+
+METHOD = "upstream"
+"""The `method` that is saved if an upstream has checked the identity of a person."""
+
+
+def register(tx: Transaction, answer: Answer, why: Why, locale: str) -> str:
+    """Make an account for a person who has none that they can use, and link it. Return its permanent id.
+
+    The account has no password, so the person signs in with the upstream, or recovers it. What the upstream has checked
+    counts as confirmed. If a clerk has opened an account with the same document (`Why.COUNTER`), the document stays
+    with that one until a clerk joins the two.
+    """
+    person, session, vault = answer.person, tx.session, tx.keys.vault
+    account = Account(str(uuid.uuid4()), new_username(), typed.text(person.name), locale=locale)
+    require_valid_account(account)
+    # with no hash at all, a clerk could join the account with any other one that has the same name
+    identity_store.add_account(session, account, password_hashing.NOBODY, tx.now)
+    document, is_free = document_of(person), why is not Why.COUNTER
+    if document is not None:
+        persons.save_document(session, vault, account.subject, document, confirmed_at=tx.now if is_free else None)
+        if is_free:
+            persons.raise_level(session, account.subject, _level_of(tx, answer), METHOD, None, tx.now)
+    _save_addresses(tx, account.subject, {PHONE: person.phone, EMAIL: person.email})
+    store.add_link(session, answer.upstream, person.subject, account.subject, tx.now)
+    outbox.add(session, AccountRegistered(account.subject), sequence=1, actor=SYSTEM)
+    return account.subject
+
+
+def _save_addresses(tx: Transaction, subject: str, told: dict[str, str | None]) -> None:
+    """Save the phone number and the email address that the upstream has confirmed. With them, the person can recover
+    the account. One that another account has is left out."""
+    for kind, said in told.items():
+        value = normalize(kind, said) if said else None
+        if value is not None and persons.is_free(tx.session, tx.keys.vault, subject, kind, value):
+            persons.save(tx.session, tx.keys.vault, subject, Particulars(**{kind: value}), confirmed_at=tx.now)
+
+
+def note_use(tx: Transaction, answer: Answer) -> bool:
+    """Note that the person has used their link. Return False if they have none."""
+    tells_time = answer.person.signed_in_at is not None
+    return store.note_use(tx.session, answer.upstream, answer.person.subject, tx.now, tells_time=tells_time)
+
+
+def has_address(tx: Transaction, subject: str) -> bool:
+    """Return whether the account has a phone number or an email address, with which its owner can recover it."""
+    known = persons.open_particulars(tx.session, tx.keys.vault, subject)
+    return bool(known.phone or known.email)
+
+
+def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
+    """Link the account that is signed in with this browser session, because the person has said that it is theirs.
+    Give it the roles of the person's groups there. Return the page `next` to which they wanted to go.
+
+    They must have just signed in, with all their factors. Raise the errors of `require_fresh_owner`, and `SessionEnded`
+    if they took too long. Raise `InvalidInput` if the account belongs to somebody else, as the two ID numbers say, or
+    if the upstream was closed meanwhile.
+    """
+    arrived = take_arrival(tx, arrival)
+    answer, person, document = arrived.answer, arrived.answer.person, document_of(arrived.answer.person)
+    # lock in the same order as a sign-in: the person, the document, the account
+    if not store.lock_person(tx.session, answer.upstream, person.subject):
+        raise InvalidInput([Fault(pointer="/account", rule="not", value="open")])
+    if document is not None:
+        persons.is_free(tx.session, tx.keys.vault, tx.actor.subject, *document)
+    waiting_period.lock(tx.session, tx.actor.subject)
+    account = lock_fresh_owner(tx, session).account
+    linked = store.find_account(tx.session, answer.upstream, person.subject)
+    if not set(account.roles).isdisjoint(NOT_FOR):
+        raise InvalidInput([Fault(pointer="/account", rule="not", value="upstream")])
+    if linked not in (None, account.subject) or (document and not _is_theirs(tx, account, document, person.name)):
+        raise InvalidInput([Fault(pointer="/account", rule="not", value="another")])
+    if linked is None:
+        link(tx, account.subject, answer.upstream, person.subject)
+        note_use(tx, answer)
+    if document is not None:
+        _confirm(tx, account, document, person.name, _level_of(tx, answer))
+        if person.has_shown_face:
+            account_merge.follow(tx, document, account.subject)
+    take_post(tx, answer.upstream, person, account.subject)
+    return {"next": arrived.next}
+
+
+def _is_theirs(tx: Transaction, account: Account, document: tuple[str, str], name: str) -> bool:
+    """Return whether the account may belong to the owner of this document, because no confirmed number contradicts
+    it."""
+    kind, number = document
+    session, vault = tx.session, tx.keys.vault
+    known = persons.get_confirmed(session, vault, account.subject, kind)
+    is_free = persons.is_free(session, vault, account.subject, kind, number)
+    is_at_counter = (
+        not is_free and identity_store.get_hash(session, str(persons.find(session, vault, *document))) is None
+    )
+    # a new number after a renewal proves nothing, so the name must be the same
+    is_renewed = known is not None and identity_documents.is_renewable(kind, known, number)
+    is_same = known in (None, number) or (is_renewed and is_same_name(account.name, name))
+    return is_same and (is_free or is_at_counter)
+
+
+def update_assurance(tx: Transaction, answer: Answer, account: Account) -> None:
+    """Raise the level of a linked account if the upstream has checked more about the person since their last sign-in.
+    The caller has locked the account, and has checked that it has confirmed no other number."""
+    document, name = document_of(answer.person), typed.text(answer.person.name)
+    if document is None or account.assurance >= IN_PERSON or account.assurance >= (level := _level_of(tx, answer)):
+        return
+    session, vault = tx.session, tx.keys.vault
+    holder = persons.find(session, vault, *document)
+    if holder == account.subject and is_same_name(account.name, name):
+        persons.raise_level(session, account.subject, level, METHOD, None, tx.now)
+    elif holder is None and persons.is_free(session, vault, account.subject, *document):
+        if name != account.name and is_name(name) and _has_unchecked_name(tx, account, document):
+            identity_store.set_name(session, account.subject, name)
+            account = replace(account, name=name)
+        _confirm(tx, account, document, name, level)
+
+
+def _has_unchecked_name(tx: Transaction, account: Account, document: tuple[str, str]) -> bool:
+    """Return whether the account's name is only what the person called themselves at the upstream. An account with a
+    password or another number may be that of a relative, who must not get this person's identity."""
+    if account.assurance >= CHECKED or account.roles or has_password(tx, account.subject):
+        return False
+    return set(persons.open_particulars(tx.session, tx.keys.vault, account.subject).documents) <= {document}
+
+
+def _level_of(tx: Transaction, answer: Answer) -> int:
+    """Return the level of assurance that the upstream gives to somebody whose document it has checked."""
+    upstream = store.get(tx.session, answer.upstream) if answer.person.has_shown_face else None
+    return IN_PERSON if upstream is not None and upstream.added_options.get("face_gives_level_3") else CHECKED
+
+
+def _confirm(tx: Transaction, account: Account, document: tuple[str, str], name: str, level: int) -> None:
+    """Save the document as confirmed if the account has the person's name. Then its level of assurance rises, too."""
+    session, vault = tx.session, tx.keys.vault
+    if is_same_name(account.name, name) and persons.is_free(session, vault, account.subject, *document):
+        persons.save_document(session, vault, account.subject, document, confirmed_at=tx.now)
+        persons.raise_level(session, account.subject, level, METHOD, None, tx.now)

@@ -1,0 +1,39 @@
+"""Asks the population register for `identity`, which must not wait for it (`persons.registry_questions`)."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from threading import BoundedSemaphore
+from typing import Any
+
+from services.identity.persons.registry_client import Outcome, Registry, open_registry
+from services.identity.persons.registry_requests import Access, close_answer, open_question
+from services.identity.transaction import Call
+
+MOST = 50
+"""How many questions may wait for the register at the same time. If there are more, the register is slow, and further
+questions get the outcome `limited` at once."""
+
+_places = BoundedSemaphore(MOST)
+
+
+@lru_cache(maxsize=2)
+def _registry(access: Access) -> Registry:
+    """Return one client for each register, with its token and connections."""
+    return open_registry(access.url, access.client_id, access.secret)
+
+
+def check_person(call: Call, question: str) -> dict[str, Any]:
+    """Ask the register, and return the encrypted `answer`. It is None unless `identity` has encrypted the question a
+    moment ago."""
+    opened = open_question(call.keys, question, call.now)
+    if opened is None:
+        return {"answer": None}
+    access, asked = opened
+    outcome = Outcome.LIMITED
+    if _places.acquire(blocking=False):
+        try:
+            outcome = _registry(access).check(asked.name, asked.number, asked.kind)
+        finally:
+            _places.release()
+    return {"answer": close_answer(call.keys, question, outcome)}

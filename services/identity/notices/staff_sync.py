@@ -1,0 +1,75 @@
+"""Asks upstreams who still works at their offices. Whoever has left loses their roles and sessions here.
+
+An error, or an empty list, changes nothing. If many people would lose their roles at once, an operator has to confirm
+it with `onehall upstream staff NAME --apply`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from dataclasses import replace
+
+import httpx2
+
+from chassis.observability import dependency_health
+from services.identity import metrics
+from services.identity.notices import staff_directory_sync
+from services.identity.notices.staff_token_check import Calls
+from services.identity.staff.role_mapping_store import Office
+from services.identity.upstreams.base import Fault, NotSignedIn
+from services.identity.upstreams.http_client import open_client
+
+log = logging.getLogger(__name__)
+
+READ, HELD_BACK, FAILED = "read", "held-back", "failed"
+_OUTCOMES = (READ, HELD_BACK, FAILED, *(fault.word for fault in Fault.__subclasses__()))
+
+
+async def follow(calls: Calls, due: list[Office]) -> None:
+    """Ask these offices who works there, and change their roles here accordingly."""
+    async with open_client() as http:
+        for office in due:
+            for outcome in _OUTCOMES:
+                # Prometheus does not see the first fault if its counter begins with it
+                metrics.office_reads.labels(office.upstream, outcome)
+            try:
+                outcome = await _follow(calls, office, http)
+            except Exception:
+                # the other offices are asked anyway, and this one again in a few minutes
+                log.exception("nobody knows who has left %s", office.upstream)
+                outcome = FAILED
+            metrics.office_reads.labels(office.upstream, outcome).inc()
+
+
+async def _follow(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str:
+    name, part = office.upstream, dependency_health.office(office.upstream)
+    try:
+        upstream = await asyncio.to_thread(staff_directory_sync.open_upstream, calls(), name, http)
+        found = await staff_directory_sync.find(calls, name, upstream, office.rules, renews=True)
+    except NotSignedIn as error:
+        return _fail(name, error)
+    losing = found.needs_operator
+    # a pause is never held back
+    failed = await asyncio.to_thread(
+        staff_directory_sync.apply, calls, name, replace(found, changes=[]) if losing else found
+    )
+    if losing:
+        log.error("%s people would lose their roles from %s, so no role was changed", losing, name)
+        dependency_health.fails(part, f"{HELD_BACK} {losing}")
+        return HELD_BACK
+    if outage := found.checked.outage:
+        return _fail(name, outage)
+    if errors := found.checked.errors:
+        log.warning("%s has not said whether %s people still work there", name, len(errors))
+    if failed:
+        dependency_health.fails(part, f"{FAILED} {failed}")
+        return FAILED
+    dependency_health.works(part)
+    return READ
+
+
+def _fail(name: str, error: NotSignedIn) -> str:
+    log.warning("nobody knows who has left %s: %s (%s)", name, error.word, error.reason)
+    dependency_health.fails(dependency_health.office(name), f"{error.word} {error.reason}")
+    return error.word

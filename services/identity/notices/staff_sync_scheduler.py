@@ -1,0 +1,44 @@
+"""Checks regularly for which offices the list of staff has to be read again. Most platforms have no office, so the code
+that reads the lists is imported only when there is one."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from datetime import timedelta
+
+from chassis.util.poll_intervals import scaled
+from contracts.errors import ServiceUnavailable
+from services.identity.staff import role_mapping_store
+from services.identity.staff.role_mapping_store import Office
+from services.identity.transaction import Call
+
+EVERY = timedelta(minutes=4)
+"""How often an office is asked who works there. Including the time for reading the list and changing the roles,
+somebody who has left loses access within five minutes."""
+
+_LOOK_SECONDS = 30.0
+
+
+async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool]) -> None:
+    """Ask all offices when they are due, until this is cancelled. `calls` makes the object with which functions of
+    `identity` use the database, and `has_any` says whether there is an office."""
+    while True:
+        await asyncio.sleep(scaled(_LOOK_SECONDS))
+        if not has_any():
+            continue
+        try:
+            due = await asyncio.to_thread(_take_due, calls())
+        except ServiceUnavailable:
+            # the database is away, and `chassis` has said so already
+            continue
+        if due:
+            from services.identity.notices.staff_sync import follow
+
+            await follow(calls, due)
+
+
+def _take_due(call: Call) -> list[Office]:
+    """Return the offices that have to be asked now. No other process asks them at the same time."""
+    with call.transaction() as tx:
+        return role_mapping_store.take_due(tx.session, tx.now - EVERY, tx.now)

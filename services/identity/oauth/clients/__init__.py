@@ -1,0 +1,1 @@
+"""OAuth clients: metadata, keys, authentication and registration."""

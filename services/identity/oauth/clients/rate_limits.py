@@ -1,0 +1,69 @@
+"""Limits how often somebody can guess a client's secret, and how many wrong requests can come from one IP address."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from authlib.oauth2 import OAuth2Error
+
+from chassis.db.rate_limits import Rule
+from services.identity.oauth.http import Answer
+from services.identity.rate_limits import limiter, store
+from services.identity.rate_limits.domain import CLIENT, PROTOCOL_ADDRESS
+from services.identity.transaction import Transaction
+
+LIMITED = ("token", "revoke", "par", "device_authorization", "introspect", "register", "registration")
+"""Endpoints that need a client's secret or a token. Somebody could try to guess it there, so wrong requests are
+limited."""
+
+_PATIENT = ('"authorization_pending"', '"slow_down"')
+"""Error codes for a device that asks too early whether the person has confirmed the sign-in (RFC 8628, section 3.5).
+They do not count as wrong requests, because the device has to ask again and again."""
+
+_MOST_NAME = 200
+
+
+class TooManyRequests(OAuth2Error):
+    """The caller has made too many wrong requests and must wait (status 429, RFC 6585, section 4). RFC 6749 has no
+    error code for this at the token endpoint, so the code is from its section 4.1.2.1."""
+
+    error = "temporarily_unavailable"
+    description = "Too many requests that were refused. Wait, and mend what was refused."
+    status_code = 429
+
+    def __init__(self, rule: Rule) -> None:
+        super().__init__()
+        self._seconds = rule.seconds
+
+    def get_headers(self) -> list[tuple[str, str]]:
+        return [*super().get_headers(), ("Retry-After", str(self._seconds))]
+
+
+@dataclass(frozen=True, slots=True)
+class ClientLimits:
+    """Counts wrong requests, and refuses more when there were too many. For each client, they are counted separately
+    for each IP address. So nobody can lock a client out from another address."""
+
+    tx: Transaction
+
+    def require_address(self) -> None:
+        """Raise `TooManyRequests` if too many wrong requests have come from the caller's IP address."""
+        self._require(self.tx.keys.limits.of_address(PROTOCOL_ADDRESS))
+
+    def require_client(self, client_id: str) -> None:
+        """Raise `TooManyRequests` if there were too many wrong secrets for this client from the caller's IP address.
+        Call this before the secret is checked. The client need not exist."""
+        self._require(self.tx.keys.limits.of_address(CLIENT, client_id[:_MOST_NAME]))
+
+    def count_wrong_proof(self, client_id: str) -> None:
+        store.take(self.tx.session, self.tx.keys.limits.of_address(CLIENT, client_id[:_MOST_NAME]), self.tx.now)
+
+    def count_answer(self, answer: Answer) -> None:
+        if 400 <= answer["status"] < 500 and not any(word in answer["body"] for word in _PATIENT):
+            store.take(self.tx.session, self.tx.keys.limits.of_address(PROTOCOL_ADDRESS), self.tx.now)
+
+    def _require(self, buckets: list[store.Bucket]) -> None:
+        refused = store.spent(self.tx.session, buckets, self.tx.now)
+        if refused:
+            limiter.count(refused)
+            raise TooManyRequests(next(iter(refused)))

@@ -1,0 +1,50 @@
+"""Records in a person's access log that a program outside the platform has read data about them, in an ID token or from
+userinfo.
+
+There is one entry for each session and client, however often the client reads the same values. With an entry each time,
+the person would not find the others. For this, a hash of the values is saved with the tokens of the session. If the
+client reads other values, there is another entry.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from contracts import access
+from services.identity.audit_log.commands import note_act
+from services.identity.audit_log.domain import Look
+from services.identity.clients.domain import Client
+from services.identity.oauth import store
+from services.identity.oauth.domain import TokenFamily
+from services.identity.transaction import Transaction
+
+
+def note_disclosure(tx: Transaction, client: Client, family: TokenFamily, told: dict[str, Any]) -> None:
+    """Add an entry to the person's access log, which says that this client has read data about them. Do nothing if it
+    has read the same values before in this session. The platform's own programs need no entry, because they show people
+    only their own data."""
+    if client.first_party or not told:
+        return
+    # the hash needs a key. Otherwise somebody who reads it could try out to which values it belongs
+    digest = tx.keys.vault.indexes("told", json.dumps(told, sort_keys=True))[0].hex()[:32]
+    if digest in family.told:
+        return
+    # if the person has signed in to the client twice in the same session, the client may have read the values the first
+    # time
+    if not store.add_told(tx.session, family.id, digest):
+        note_act(tx, _look(client, family.subject))
+
+
+def _look(client: Client, account: str) -> Look:
+    return Look(
+        account=account,
+        viewer=client.id,
+        client=client.id,
+        role=access.CLIENT,
+        department=client.department,
+        channel=client.channel,
+        what=access.PROFILE,
+        number=None,
+        purpose=access.CONSENTED,
+    )

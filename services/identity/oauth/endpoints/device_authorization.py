@@ -1,0 +1,84 @@
+"""The endpoint at which a device without a keyboard, such as a kiosk, begins a sign-in (device authorization, RFC 8628,
+section 3.1). It gets one code to show and a secret one for itself."""
+
+from __future__ import annotations
+
+from urllib.parse import urlencode
+
+from authlib.oauth2 import OAuth2Error
+from authlib.oauth2.rfc6749 import InvalidRequestError, UnauthorizedClientError
+
+from services.identity.clients.domain import DEVICE_CODE
+from services.identity.device_flow import store
+from services.identity.device_flow.domain import (
+    INTERVAL,
+    LIFETIME,
+    MAX_DEVICE_NAME,
+    MOST_WAITING,
+    DeviceAuthorization,
+    is_device_name,
+    new_user_code,
+)
+from services.identity.encryption import hash_secret, new_secret
+from services.identity.oauth.http import Answer, HttpRequest, ProviderRequest, answer
+from services.identity.oauth.server import Provider
+
+PATH = "/oauth/device_authorization"
+VERIFICATION_PATH = "/device"
+_HEADERS = (("Content-Type", "application/json"), ("Cache-Control", "no-store"))
+_DRAWS = 5
+
+
+class TooManyWaiting(OAuth2Error):
+    error = "temporarily_unavailable"
+    description = "Too many devices wait for an answer. Ask again in some minutes."
+    status_code = 503
+
+
+def authorize_device(provider: Provider, request: HttpRequest) -> Answer:
+    asked = ProviderRequest(request)
+    client = provider.authenticate_client(asked, None, "device_authorization")
+    if not client.check_grant_type(DEVICE_CODE):
+        raise UnauthorizedClientError
+    scope = client.get_allowed_scope(asked.payload.scope)
+    device_code = new_secret()
+    user_code = _wait(provider, device_code, client.get_client_id(), scope, _device_name(asked))
+    verification = f"{provider.issuer.url}{VERIFICATION_PATH}"
+    body = {
+        "device_code": device_code,
+        "user_code": user_code,
+        "verification_uri": verification,
+        "verification_uri_complete": f"{verification}?{urlencode({'user_code': user_code})}",
+        "expires_in": int(LIFETIME.total_seconds()),
+        "interval": int(INTERVAL.total_seconds()),
+    }
+    return answer(200, body, _HEADERS)
+
+
+def _device_name(asked: ProviderRequest) -> str | None:
+    """Return the name of the device, which the person sees on their phone. No standard has this parameter. It exists
+    only on this platform."""
+    name = asked.form.get("device_name")
+    if name is not None and not is_device_name(name):
+        raise InvalidRequestError(f"The 'device_name' must be text of at most {MAX_DEVICE_NAME} characters.")
+    return name
+
+
+def _wait(provider: Provider, device_code: str, client_id: str, scope: str, device_name: str | None) -> str:
+    """Save a device that waits for a sign-in, and return the code that it must show. Raise `TooManyWaiting`."""
+    if store.count_waiting(provider.session, client_id, provider.now) >= MOST_WAITING:
+        raise TooManyWaiting
+    for _ in range(_DRAWS):
+        user_code = new_user_code()
+        device = DeviceAuthorization(
+            device_code_hash=hash_secret(device_code),
+            user_code_hash=hash_secret(user_code),
+            client_id=client_id,
+            scope=scope,
+            device_name=device_name,
+            created_at=provider.now,
+            expires_at=provider.now + LIFETIME,
+        )
+        if store.add(provider.session, device):
+            return user_code
+    raise TooManyWaiting

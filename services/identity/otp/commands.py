@@ -1,0 +1,174 @@
+"""Issues and checks one-time codes, in the transaction of the caller."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from chassis.db.database import Session
+from chassis.messaging import outbox
+from chassis.util import request_context
+from contracts.actors import SYSTEM, Actor
+from contracts.errors import NotPermitted, TooManyAttempts
+from contracts.events import CodeIssued
+from services.identity.encryption import new_secret
+from services.identity.otp import store
+from services.identity.otp.domain import (
+    ANNOUNCED_FOR,
+    ANNOUNCEMENT,
+    DAY,
+    KINDS,
+    LIFETIME,
+    MAX_A_DAY_TO_ACCOUNT,
+    MAX_A_DAY_TO_ADDRESS,
+    RESEND_AFTER,
+    SMS,
+    Proved,
+    Recipient,
+    new_code,
+    parse_code,
+)
+from services.identity.rate_limits.domain import CODES_ADDRESS
+from services.identity.rate_limits.limiter import require_tries
+from services.identity.rate_limits.store import Bucket, lock, put_back
+from services.identity.transaction import Transaction
+
+
+def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in: str | None = None) -> str:
+    """Issue a one-time code for an address, and return the code's id (its challenge). Whoever asked for the code must
+    send this id back together with the digits.
+
+    The code is sent after the transaction. It works for five minutes and allows five guesses. If the same browser has
+    asked before, the earlier codes work, too, until one of them is used: a text message may be late, and people do not
+    know which one is the newest. `asked_in` is the session in which somebody asks who is signed in.
+
+    Raise `TooManyAttempts` if too many codes were sent to this address or account. This also happens for an address
+    that nobody has.
+    """
+    session, keys, now = tx.session, tx.keys.codes, tx.now
+    if recipient.kind is not None and recipient.kind not in KINDS:
+        raise ValueError(f"no kind of address: {recipient.kind}")
+    asked_from = tx.keys.limits.of_address(CODES_ADDRESS)
+    require_tries(tx, asked_from)
+    hashes = keys.hashes("address", recipient.counted_as)
+    store.lock(session, {hashes[0], recipient.subject or hashes[0]})
+    _require_below_limits(session, hashes, recipient.subject, now)
+    challenge, code = new_secret(), new_code()
+    row = {
+        "challenge": challenge,
+        "purpose": purpose,
+        "subject": recipient.subject,
+        "kind": recipient.kind,
+        "locale": recipient.locale,
+        "address_hash": hashes[0],
+        "address": keys.seal.close(recipient.address.encode("utf-8", "surrogatepass"), challenge.encode()),
+        "code_hash": keys.hash(challenge, code) if recipient.gets_code else None,
+        "code": keys.seal.close(code.encode(), challenge.encode()) if recipient.gets_code else None,
+        "issued_at": now,
+        "expires_at": now + LIFETIME,
+        "is_claim": recipient.is_claim,
+        "series": _series(tx, recipient, purpose, asked_in),
+        "asked_from": asked_from[0].key_hash if asked_from else None,
+    }
+    store.add(session, row)
+    if recipient.kind is not None:
+        outbox.add(session, CodeIssued(challenge, recipient.kind), sequence=1, actor=SYSTEM)
+    return challenge
+
+
+def begin_with_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in: str | None = None) -> str:
+    """Issue a one-time code like `issue_code`, for the first step of something, such as a registration. If it is too
+    early for another code, and the same browser has asked for one a moment before, return the id of that code."""
+    try:
+        return issue_code(tx, recipient, purpose, asked_in=asked_in)
+    except TooManyAttempts:
+        series = _series(tx, recipient, purpose, asked_in)
+        earlier = store.find_live(tx.session, series, tx.now) if series else None
+        if earlier is None:
+            raise
+        return earlier
+
+
+def _series(tx: Transaction, recipient: Recipient, purpose: str, asked_in: str | None) -> str | None:
+    """Return the hash that identifies a series of one-time codes: those that one browser has asked for, for the same
+    person and purpose. It is None if we do not know the browser."""
+    browser = request_context.browser.get() or asked_in
+    person = recipient.named or recipient.subject or recipient.counted_as
+    if recipient.is_claim:
+        person = recipient.counted_as
+    return tx.keys.codes.hash("series", f"{browser}\0{purpose}\0{person}") if browser else None
+
+
+def announce(tx: Transaction, phone: str, locale: str) -> None:
+    """Send a text message which says that somebody asks the owner of this phone number for permission to act for them.
+    The caller must limit how often this happens.
+
+    The message contains no code and does not count as one, because the person may need a code to sign in a moment
+    later.
+    """
+    keys, challenge = tx.keys.codes, new_secret()
+    row = {
+        "challenge": challenge,
+        "purpose": ANNOUNCEMENT,
+        "kind": SMS,
+        "locale": locale,
+        "address_hash": keys.hashes("address", f"{ANNOUNCEMENT}:{phone}")[0],
+        "address": keys.seal.close(phone.encode(), challenge.encode()),
+        "issued_at": tx.now,
+        "expires_at": tx.now + ANNOUNCED_FOR,
+    }
+    store.add(tx.session, row)
+    outbox.add(tx.session, CodeIssued(challenge, SMS), sequence=1, actor=SYSTEM)
+
+
+def _require_below_limits(session: Session, hashes: Sequence[str], subject: str | None, now: datetime) -> None:
+    sent = store.count_today(session, hashes, subject, now)
+    if sent.last_at is not None and now < sent.last_at + RESEND_AFTER:
+        raise TooManyAttempts(_seconds_until(sent.last_at + RESEND_AFTER, now))
+    if sent.to_address >= MAX_A_DAY_TO_ADDRESS or sent.to_account >= MAX_A_DAY_TO_ACCOUNT:
+        raise TooManyAttempts(_seconds_until(sent.oldest_at + DAY, now))
+
+
+def _seconds_until(then: datetime, now: datetime) -> int:
+    return max(1, int((then - now).total_seconds()) + 1)
+
+
+def check_code(tx: Transaction, challenge: str, purpose: str, code: str) -> Proved | None:
+    """Check a one-time code. Return the account and the address to which it was sent, or None if it is wrong, expired
+    or was used already. `challenge` is the id of the code, or of a later one in the same browser (`issue_code`).
+
+    Asking for a code costs the caller's IP address one of its tries, and the right code gives this try back. So people
+    who share an IP address do not use up each other's tries. The caller of this function must also commit after a wrong
+    code, so that the guess counts.
+    """
+    session, keys = tx.session, tx.keys.codes
+    guessed = parse_code(code) or ""
+    series = store.list_series(session, challenge)
+    taken = [Bucket(CODES_ADDRESS, caller) for caller in {each.asked_from for each in series} if caller is not None]
+    # lock this before the rows of the codes. Issuing a code uses the same order, so the two cannot block each other
+    lock(session, taken)
+    challenges = [each.challenge for each in series]
+    hashes = [each for one in challenges for each in keys.hashes(one, guessed)]
+    row = store.attempt(session, challenges, purpose, hashes, tx.now)
+    if row is None:
+        return None
+    address = keys.seal.open_unless_lost(bytes(row.address), row.challenge.encode())
+    store.end(session, challenges, tx.now)
+    put_back(session, taken)
+    return Proved(row.subject, row.kind, address.decode("utf-8", "surrogatepass")) if address is not None else None
+
+
+def confirm_sent(tx: Transaction, challenges: list[str]) -> None:
+    """Delete one-time codes that were sent. Their hashes stay, and are enough to check them. Raise `NotPermitted`
+    unless the caller is the program that sends codes."""
+    require_sender(tx.actor, "confirm_codes_sent")
+    store.forget_codes(tx.session, challenges)
+
+
+def require_sender(actor: Actor, action: str) -> None:
+    """Raise `NotPermitted` unless the caller is a program that has signed in as itself and has the scope `codes`.
+
+    With this scope it can read the codes of everybody. So a person must not use it, even if their token contains it.
+    """
+    if not actor.has_scope("codes") or actor.subject != actor.client:
+        raise NotPermitted(action)

@@ -1,0 +1,74 @@
+"""Returns facts about a person that the platform knows, so that forms do not have to ask for them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import groupby
+from operator import attrgetter
+from typing import Any
+
+from sqlalchemy import Row
+
+from chassis.db.prepared_statements import Prepared
+from contracts.actors import Actor
+from services.identity.identifiers.domain import DOCUMENTS, EMAIL, PHONE
+from services.identity.identifiers.store import open_row
+from services.identity.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
+from services.identity.postal_addresses.store import open_address
+from services.identity.transaction import Transaction
+
+# this statement runs for each application. It also returns one row for a person who has confirmed nothing
+_FIND = Prepared(
+    "known_facts",
+    """
+    SELECT account.subject, account.name, account.locale, known.kind, known.sealed, known.key_id,
+        postal.sealed AS postal_address
+    FROM accounts AS account
+    -- of somebody who has only sent a written authority, the clerk has read the number there
+    LEFT JOIN identifiers AS known ON known.subject = account.subject AND (
+        known.confirmed_at IS NOT NULL
+        OR known.subject = ANY (:absent) AND known.kind = ANY (:documents) AND account.password_hash IS NULL
+    )
+    LEFT JOIN postal_addresses AS postal ON postal.subject = account.subject
+    WHERE account.subject = ANY (:subjects) AND account.closed_at IS NULL AND account.disabled_at IS NULL
+    ORDER BY account.subject, known.kind
+    """,
+)
+
+
+def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
+    """Return what the platform knows about the person for whom the call is made, so that forms do not have to ask for
+    it. Return None for programs, which have no account.
+
+    The result has the `name`, and `is_name_confirmed` says whether a register or a clerk has compared it. `documents`
+    (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.
+    `language` is the one that the person chose last.
+
+    The access log gets no entry here. The service `cases` decides which of these facts a form may show, and records it.
+    """
+    return list_known_facts(tx, [tx.actor])[0]
+
+
+def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str, Any] | None]:
+    """Return what `get_known_facts` returns, for several callers at once. This needs only one statement in the
+    database."""
+    subjects = [actor.subject for actor in actors]
+    absent = [actor.subject for actor in actors if actor.is_absent]
+    rows = _FIND.execute(tx.session, {"subjects": subjects, "absent": absent, "documents": list(DOCUMENTS)}).all()
+    known = {subject: _facts(tx, list(found)) for subject, found in groupby(rows, attrgetter("subject"))}
+    return [known.get(subject) for subject in subjects]
+
+
+def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:
+    known = {row.kind: open_row(tx.keys.vault, row) for row in rows if row.kind is not None}
+    documents = [[kind, known[kind]] for kind in DOCUMENTS if known.get(kind)]
+    account = rows[0]
+    return {
+        "name": account.name,
+        "is_name_confirmed": bool(documents),
+        "language": account.locale,
+        "documents": documents,
+        "phone": known.get(PHONE),
+        "email": known.get(EMAIL),
+        "postal_address": open_address(tx.keys.seal(POSTAL_ADDRESSES), account.subject, account.postal_address),
+    }

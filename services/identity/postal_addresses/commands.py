@@ -1,0 +1,83 @@
+"""Reads, changes and removes the postal address of a person, and gives it to the officer who prints a letter."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import Any
+
+from contracts import access
+from contracts.errors import Fault, InvalidInput, NotPermitted
+from services.identity import store as identity_store
+from services.identity.audit_log.commands import note_looks
+from services.identity.audit_log.domain import Look
+from services.identity.postal_addresses import store
+from services.identity.postal_addresses.domain import PURPOSE, read_address, require_hand
+from services.identity.text_validation import is_text
+from services.identity.transaction import Transaction
+
+MOST_LETTERS = 100
+
+
+def get_address(tx: Transaction) -> dict[str, str] | None:
+    """Return the postal address of the person for whom the call is made, or None. If a clerk reads it, the person's
+    access log gets an entry.
+
+    Only the person themselves and a clerk who serves them at a counter may read it. Raise `NotPermitted` for others.
+    """
+    subject = require_hand(tx.actor)
+    _note_clerk(tx, subject)
+    return store.open_of(tx.session, tx.keys.seal(PURPOSE), [subject]).get(subject)
+
+
+def set_address(tx: Transaction, said: object) -> None:
+    """Save a new postal address for the person for whom the call is made. Raise `InvalidInput`, or the same errors as
+    `get_address`."""
+    subject = require_hand(tx.actor)
+    address = read_address(said)
+    if identity_store.get_account(tx.session, subject) is None:
+        raise NotPermitted("use_postal_address")
+    _note_clerk(tx, subject)
+    store.save(tx.session, tx.keys.seal(PURPOSE), subject, address, tx.now)
+
+
+def remove_address(tx: Transaction) -> None:
+    subject = require_hand(tx.actor)
+    _note_clerk(tx, subject)
+    store.remove(tx.session, subject)
+
+
+def _note_clerk(tx: Transaction, subject: str) -> None:
+    if tx.actor.act is not None:
+        look = Look.by(tx.actor, subject, access.CONTACT, role="clerk", purpose=access.COUNTER)
+        note_looks(tx, [replace(look, viewer=tx.actor.act)])
+
+
+@dataclass(frozen=True, slots=True)
+class Printer:
+    """The officer who prints a letter, as the service `notify` has named them."""
+
+    subject: str
+    department: str
+    hall: str | None = None
+
+
+def list_for_letters(tx: Transaction, subjects: list[str], printer: Printer) -> dict[str, dict[str, Any]]:
+    """Return the postal addresses of these people, by account, for letters that an officer (`printer`) prints now.
+    People without one are left out.
+
+    The access log of each person names this officer, not the program that makes the call. Raise `NotPermitted` unless
+    the caller is a program that may read contacts.
+    """
+    actor = tx.actor
+    if not actor.has_scope("contacts") or actor.subject != actor.client:
+        raise NotPermitted("list_postal_addresses")
+    if len(subjects) > MOST_LETTERS:
+        raise InvalidInput([Fault(pointer="/subjects", rule="maxItems", value=MOST_LETTERS)])
+    found = store.open_of(tx.session, tx.keys.seal(PURPOSE), [each for each in subjects if is_text(each)])
+    note_looks(tx, [_look(tx, subject, printer) for subject in found])
+    return found
+
+
+def _look(tx: Transaction, subject: str, printer: Printer) -> Look:
+    look = Look.by(tx.actor, subject, access.CONTACT, role="officer", purpose=access.DELIVERY)
+    return replace(look, viewer=printer.subject, department=printer.department, hall=printer.hall)

@@ -1,0 +1,12 @@
+"""The remote calls to list and remove the browsers and chats in which a person gets notices."""
+
+from __future__ import annotations
+
+from services.identity.base import IdentityBase, rpc_in_transaction
+from services.identity.push_endpoints import commands
+
+
+class EndpointEntrypoints(IdentityBase):
+    remove_endpoint = rpc_in_transaction(commands.remove_endpoint)
+    list_endpoints = rpc_in_transaction(commands.list_endpoints)
+    remove_gone_endpoints = rpc_in_transaction(commands.remove_gone_endpoints)

@@ -1,0 +1,70 @@
+"""Remembers in a cookie which accounts have signed in with a browser.
+
+The cookie gives no access. If strangers have used up the tries of an account, its owner can still try a password in
+such a browser.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import secrets
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from services.identity.encryption import Seal, SealedOtherwise
+
+LIFETIME = timedelta(days=400)
+"""How long the browser keeps the cookie. Browsers allow no longer time (RFC 6265bis, section 5.5)."""
+
+KNOWN_DEVICES = "known-devices"
+"""The purpose for which the cookies of known browsers are encrypted. Each purpose has its own key."""
+
+_MOST = 5
+_BETWEEN = "~"
+_MAX_LENGTH = 2_000
+
+
+@dataclass(frozen=True, slots=True)
+class Device:
+    """One account that has signed in with this browser, as the browser's cookie says. `since` is when the person last
+    signed in here."""
+
+    id: str
+    username: str
+    since: datetime
+
+
+def find_device(seal: Seal, cookie: str | None, username: str, now: datetime) -> Device | None:
+    """Return what the browser's cookie says about this user name, or None if this person has not signed in with the
+    browser."""
+    return next((device for device in _devices(seal, cookie, now) if device.username == username), None)
+
+
+def remember(seal: Seal, cookie: str | None, username: str, now: datetime) -> str:
+    """Return the browser's new cookie after a sign-in. It names this account first, with a new id, and then the other
+    accounts that have signed in with the browser."""
+    others = [device for device in _devices(seal, cookie, now) if device.username != username]
+    device = Device(secrets.token_urlsafe(12), username, now)
+    return _BETWEEN.join(_close(seal, each) for each in [device, *others[: _MOST - 1]])
+
+
+def _devices(seal: Seal, cookie: str | None, now: datetime) -> list[Device]:
+    if not cookie or len(cookie) > _MAX_LENGTH:
+        return []
+    found = [_open(seal, part) for part in cookie.split(_BETWEEN)[:_MOST]]
+    return [device for device in found if device is not None and now < device.since + LIFETIME]
+
+
+def _close(seal: Seal, device: Device) -> str:
+    content = json.dumps([device.id, device.username, device.since.isoformat()]).encode()
+    return base64.urlsafe_b64encode(seal.close(content)).decode().rstrip("=")
+
+
+def _open(seal: Seal, part: str) -> Device | None:
+    try:
+        content = seal.open(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
+    except (ValueError, SealedOtherwise):
+        return None
+    device_id, username, since = json.loads(content)
+    return Device(device_id, username, datetime.fromisoformat(since))

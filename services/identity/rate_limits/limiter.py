@@ -1,0 +1,34 @@
+"""Counts tries, for example to enter a password, for an account, an IP address or a client. Raises an error if there
+were too many."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from chassis.db import rate_limits
+from chassis.db.rate_limits import Bucket, Rule
+from contracts.errors import TooManyAttempts
+from services.identity.rate_limits import store
+from services.identity.transaction import Transaction
+
+
+def require_tries(tx: Transaction, buckets: Iterable[Bucket]) -> None:
+    """Count one try in each of these buckets, or raise `TooManyAttempts` if there were too many in one of them. A
+    bucket is the count for one account, IP address or client.
+
+    Call this before looking up the account or client that was named. So the error does not show whether it exists.
+    """
+    refused = store.take(tx.session, buckets, tx.now)
+    if refused:
+        raise too_many(refused)
+
+
+def too_many(refused: Iterable[Rule]) -> TooManyAttempts:
+    count(refused)
+    return TooManyAttempts(max(rule.seconds for rule in refused))
+
+
+def count(refused: Iterable[Rule]) -> None:
+    """Count in the metrics which limits were reached."""
+    for rule in refused:
+        rate_limits.reached.labels(rule.name).inc()

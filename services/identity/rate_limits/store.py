@@ -1,0 +1,32 @@
+"""Loads and changes buckets, the rows that count how often something was tried. `limits.domain` has the limits."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime
+
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from chassis.db.rate_limits import Bucket, Rule, lock, put_back, remove_full, take
+from services.identity.rate_limits.domain import RULES
+
+__all__ = ["Bucket", "lock", "put_back", "remove_full", "spent", "take"]
+
+_RULE_OF_NAME = {rule.name: rule for rule in RULES}
+_FIND = Prepared(
+    "rate_limits",
+    """
+    SELECT known.rule, known.full_at
+    FROM unnest(CAST(:rules AS text[]), CAST(:keys AS text[])) AS asked (rule, key_hash)
+    JOIN rate_limits AS known ON known.rule = asked.rule AND known.key_hash = asked.key_hash
+    WHERE known.full_at > :now
+    """,
+)
+
+
+def spent(session: Session, buckets: Iterable[Bucket], now: datetime) -> frozenset[Rule]:
+    """Return the limits that are reached in these buckets, the counts of tries. This does not count as a try."""
+    asked = list(buckets)
+    keys = {"rules": [bucket.rule.name for bucket in asked], "keys": [bucket.key_hash for bucket in asked], "now": now}
+    rows = _FIND.execute(session, keys) if asked else ()
+    return frozenset(_RULE_OF_NAME[row.rule] for row in rows if _RULE_OF_NAME[row.rule].is_spent(row.full_at, now))

@@ -1,0 +1,127 @@
+"""Signs citizens in with the older interface of 浙里办, which applications with a service code use."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from datetime import datetime
+from typing import Any, Final
+from urllib.parse import urlencode
+from zoneinfo import ZoneInfo
+
+import httpx2
+from pydantic import Field, SecretStr
+
+from services.identity.upstreams.base import (
+    CHECKED_ADDRESSES,
+    CodeRefused,
+    Kind,
+    NotSignedIn,
+    Options,
+    Person,
+    RefusesUs,
+    SignIn,
+    Unreadable,
+    added,
+)
+from services.identity.upstreams.http_client import ask, code_of, message_of
+from services.identity.upstreams.id_documents import document_among
+from services.identity.upstreams.url_validation import Address
+
+_TICKET_REFUSED: Final = ("6001", "6002", "6003", "6004")
+"""The error codes that mean that the ticket has expired, is no ticket, belongs to another application, or is
+garbled."""
+
+_CHECKED_LEVELS: Final = ("2", "3")
+"""The levels (`authlevel`) at which the name and the number of a document were checked."""
+
+_DOCUMENTS: Final[Mapping[str, tuple[str, ...]]] = {
+    "1": ("id_number",),
+    "4": ("home_return_permit", "home_return_permit_foreigner"),
+    "5": ("taiwan_permit",),
+    "6": ("permanent_resident_card",),
+}
+"""Maps the upstream's kinds of identity documents (`idtype`) to ours. The upstream does not say which country has
+issued a passport."""
+
+_THERE = ZoneInfo("Asia/Shanghai")
+
+
+class ServicecodeOptions(Options):
+    service_code: str = Field(description="our service code there (servicecode)")
+    service_password: SecretStr = Field(description="its password (servicepwd)")
+    are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
+    portal: Address = Field(default="https://puser.zjzwfw.gov.cn", description="the address where people sign in")
+    api: Address = Field(
+        default="https://appapi.zjzwfw.gov.cn/sso/servlet/simpleauth", description="the address that we ask"
+    )
+
+    @property
+    def source(self) -> str:
+        return f"{self.portal} {self.service_code}"
+
+
+class Servicecode:
+    def __init__(self, options: ServicecodeOptions, http: httpx2.AsyncClient, now: Callable[[], datetime]) -> None:
+        self._options = options
+        self._http = http
+        self._now = now
+
+    async def address_for(self, sign_in: SignIn) -> str:
+        """Return the address of the sign-in page. `goto` comes back as `sp`."""
+        query = {"action": "ssoLogin", "servicecode": self._options.service_code, "goto": sign_in.state}
+        return f"{self._options.portal}/sso/newusp.do?{urlencode(query)}"
+
+    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
+        ticket = answer.get("ticket")
+        if not ticket:
+            raise CodeRefused("missing")
+        token = (await self._ask("ticketValidation", st=ticket)).get("token")
+        if not isinstance(token, str) or not token:
+            raise Unreadable("token")
+        person = _person_of(await self._ask("getUserInfo", token=token))
+        return person if self._options.are_addresses_checked else replace(person, phone=None)
+
+    async def look(self) -> None:
+        """Find out whether our service code is right, with a ticket that cannot exist."""
+        try:
+            await self._ask("ticketValidation", st="onehall-ticket")
+        except CodeRefused:
+            return
+
+    async def _ask(self, method: str, **sent: str) -> dict[str, Any]:
+        options = self._options
+        time = self._now().astimezone(_THERE).strftime("%Y%m%d%H%M%S")
+        text = f"{options.service_code}{options.service_password.get_secret_value()}{time}"
+        # the interface demands MD5. What protects the password is the connection
+        sign = hashlib.md5(text.encode(), usedforsecurity=False).hexdigest()
+        form = {"servicecode": options.service_code, "time": time, "sign": sign, "datatype": "json"}
+        answer = await ask(self._http, "POST", options.api, params={"method": method}, data=form | sent)
+        result = code_of(answer.content.get("result"))
+        if answer.status != httpx2.codes.OK or result != "0":
+            raise _refusal_of(answer.status, result, message_of(answer.content))
+        return answer.content
+
+
+def _refusal_of(status: int, result: str, message: str) -> NotSignedIn:
+    if status != httpx2.codes.OK:
+        return RefusesUs(str(status), message)
+    return CodeRefused(result, message) if result in _TICKET_REFUSED else RefusesUs(result, message)
+
+
+def _person_of(told: dict[str, Any]) -> Person:
+    subject, phone = told.get("userid"), told.get("mobile")
+    if not isinstance(subject, str) or not subject.strip():
+        raise Unreadable("userid")
+    is_checked = str(told.get("authlevel")) in _CHECKED_LEVELS
+    kinds = _DOCUMENTS.get(str(told.get("idtype")), ())
+    return Person(
+        subject=subject,
+        name=str(told.get("username") or "") if is_checked else "",
+        document=document_among(kinds, told.get("idnum")) if is_checked else None,
+        phone=phone if isinstance(phone, str) and phone else None,
+    )
+
+
+KIND = Kind("zheliban-servicecode", ServicecodeOptions, Servicecode)

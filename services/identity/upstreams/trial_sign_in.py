@@ -1,0 +1,79 @@
+"""Lets an operator try an upstream before its button is shown. They open a link, sign in there, and see what arrives.
+
+This module also encrypts the data that the browser keeps about its session at an upstream, so that signing out can end
+that session, too.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+from datetime import datetime, timedelta
+from typing import Any
+
+from services.identity.encryption import SealedOtherwise
+from services.identity.keys import Keys
+from services.identity.upstreams.base import Options, Person
+
+LIFETIME = timedelta(days=1)
+_PURPOSE, _SESSIONS = "upstream-looks", "upstream-sessions"
+
+
+def make_link(keys: Keys, base_url: str, name: str, now: datetime) -> str:
+    """Return the address at which an operator tries an upstream. It works for a day."""
+    until = json.dumps((now + LIFETIME).isoformat()).encode()
+    sealed = base64.urlsafe_b64encode(keys.seal(_PURPOSE).close(until, name.encode())).decode().rstrip("=")
+    return f"{base_url}/login/with/{name}?look={sealed}"
+
+
+def is_valid(keys: Keys, name: str, look: str, now: datetime) -> bool:
+    try:
+        until = json.loads(keys.seal(_PURPOSE).open(_decoded(look), name.encode()))
+    except (ValueError, SealedOtherwise):
+        return False
+    return now < datetime.fromisoformat(until)
+
+
+def shown(person: Person) -> list[tuple[str, Any]]:
+    """Return what an operator sees of the person who came back, who is usually the operator. Tokens are left out."""
+    kind, number = person.document or (None, None)
+    return [
+        ("subject", person.subject),
+        ("name", person.name),
+        ("document", kind),
+        ("number", number),
+        ("face", person.has_shown_face),
+        ("phone", person.phone),
+        ("email", person.email),
+        ("signed-in-at", person.signed_in_at.isoformat() if person.signed_in_at else None),
+        ("two-factors", person.has_two_factors),
+        ("groups", " ".join(person.groups)),
+    ]
+
+
+def warnings(options: Options, person: Person, *, is_unchecked: bool) -> list[dict[str, str]]:
+    """Return what the operator should fix before people use the upstream. `is_unchecked` says that staff would come
+    without a token with which we could check them later."""
+    lacks_document = options.expects_document and person.document is None
+    found = {
+        "no-token": is_unchecked,
+        "groups-left-out": not person.has_all_groups,
+        "no-level": lacks_document and not person.their_level,
+        "no-document": lacks_document and bool(person.their_level),
+    }
+    return [{"code": code, "level": person.their_level} for code, is_so in found.items() if is_so]
+
+
+def close_session(keys: Keys, session: str | None) -> str | None:
+    return base64.urlsafe_b64encode(keys.seal(_SESSIONS).close(session.encode())).decode() if session else None
+
+
+def open_session(keys: Keys, sealed: str) -> str | None:
+    try:
+        return keys.seal(_SESSIONS).open(_decoded(sealed)).decode()
+    except (ValueError, SealedOtherwise):
+        return None
+
+
+def _decoded(text: str) -> bytes:
+    return base64.urlsafe_b64decode(text + "=" * (-len(text) % 4))

@@ -1,0 +1,46 @@
+"""Writes the bulletins that the platform publishes when a service item changes. The texts are in
+`templates/<locale>.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from chassis.util import yaml_files
+from services.notify.locales import LOCALES
+from services.notify.rendering import ItemNames, in_language
+
+_TEMPLATES = Path(__file__).parents[1] / "templates"
+
+
+def texts_of_change(item: str, changes: Sequence[str], names: ItemNames) -> dict[str, dict[str, str]]:
+    """Return the title and the text of a bulletin about a changed service item, in each language. If the item's name is
+    not known, its code is used."""
+    return {locale: _text(_wording(locale), changes, in_language(names, locale) or item) for locale in LOCALES}
+
+
+def more_at_the_source(locale: str) -> str:
+    """Return the last line of a bulletin that is posted on another site. It refers readers to the whole bulletin
+    here."""
+    more: str = _source(locale)["bulletin-post"]["more"]
+    return more
+
+
+def _text(wording: dict[str, Any], changes: Sequence[str], name: str) -> dict[str, str]:
+    # a newer release may report a change for which there is no word here yet
+    known = [wording["changes"][change] for change in changes if change in wording["changes"]]
+    what = wording["separator"].join(known) or wording["changes"]["other"]
+    return {part: wording[part].format(item=name, what=what) for part in ("title", "text")}
+
+
+def _wording(locale: str) -> dict[str, Any]:
+    wording: dict[str, Any] = _source(locale)["item-change"]
+    return wording
+
+
+@cache
+def _source(locale: str) -> dict[str, Any]:
+    source: dict[str, Any] = yaml_files.read_shipped(_TEMPLATES / f"{locale}.yaml")
+    return source

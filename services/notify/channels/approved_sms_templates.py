@@ -1,0 +1,103 @@
+"""Reads the settings that name the templates that a provider of text messages has approved.
+
+Such a setting names a template in each language: `zh-Hans=1110,zh-Hant=1111,en=1112`. Each provider has one setting for
+each purpose: one-time codes, security notices, recoveries, numbers that have an account already (`taken`), requests to
+act for somebody, news, and news that asks for something by a day. There are others for numbers outside the mainland.
+The names of the settings say which is which: `sms_templates`, `sms_notice_templates`, `sms_abroad_notice_templates`.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Annotated
+
+from pydantic import AfterValidator, Field
+
+from chassis.config.settings import ProcessSettings
+from services.notify.channels.base import Message, NobodyThere, Refused
+from services.notify.locales import LOCALES, closest
+from services.notify.preferences.topics import OF_ACCOUNTS
+from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, in_few_characters
+
+_MAINLAND = "+86"
+_PREFIXES = {CODE: "", NOTICE: "notice_", RECOVERY: "recovery_", TAKEN: "taken_", REQUEST: "request_"}
+"""For each kind of message, the part of a setting's name that says so: `notice_` in `sms_notice_templates`. Kinds that
+are not listed here are news, with `news_` or `answer_`."""
+_NEWS, _ANSWER = "news_", "answer_"
+
+_PAIR = re.compile(r"[A-Za-z-]+\s*=\s*\S+")
+
+
+def _require_languages(value: str) -> str:
+    """Return the value of a setting unchanged. Raise `ValueError` if it does not name templates by language."""
+    if not by_language(value).keys() <= set(LOCALES) or not all(_PAIR.fullmatch(pair) for pair in _pairs(value)):
+        raise ValueError(f"write it as `language=template,language=template`; the languages are {', '.join(LOCALES)}")
+    return value
+
+
+Templates = Annotated[
+    str,
+    AfterValidator(_require_languages),
+    Field(description="templates of other texts ([which is which](text-messages.md#tencent-cloud))"),
+]
+"""The type of a setting that names a template in each language."""
+
+
+def is_abroad(message: Message) -> bool:
+    return not message.address.startswith(_MAINLAND)
+
+
+@dataclass(frozen=True, slots=True)
+class Approved:
+    """A template that a provider has approved, with the values to put into it. `names_day` means that the only value is
+    the last day for an answer."""
+
+    template: str
+    values: tuple[str, ...]
+    names_day: bool = False
+
+
+def approved_for(message: Message, settings: ProcessSettings, provider: str, prefix: str) -> Approved | None:
+    """Return the template for this message that `provider` has approved, or None if there is none. The names of the
+    provider's settings begin with `prefix`.
+
+    For numbers in the mainland, a template that an operator has named for this text comes first. If there is no
+    template in the right language, the closest other one is used. If there is none that names the last day for an
+    answer, the one for all news is used.
+    """
+    if not is_abroad(message) and (own := message.approved.get(provider)):
+        return Approved(own, message.values)
+    if message.template in OF_ACCOUNTS:
+        # the template for news speaks of an application
+        return None
+    where = "abroad_" if is_abroad(message) else ""
+    kind = _PREFIXES.get(message.template, _NEWS)
+    for each in (_ANSWER, kind) if message.day else (kind,):
+        templates = by_language(getattr(settings, f"{prefix}_{where}{each}templates"))
+        if language := closest(templates, message.locale):
+            day = message.day if each == _ANSWER else None
+            values = (in_few_characters(day, language),) if day else message.values
+            return Approved(templates[language], values, names_day=day is not None)
+    return None
+
+
+def no_template(message: Message) -> Refused:
+    """Return the error for a message for which the provider has no template.
+
+    Two templates are optional: for numbers that have an account already, and for requests to act for somebody. Without
+    them, such messages are left out, and this does not count as a failure. The same holds for news about an account,
+    which has a template only if an operator has named one.
+    """
+    return (NobodyThere if message.template in (TAKEN, REQUEST, *OF_ACCOUNTS) else Refused)("NotConfigured")
+
+
+def by_language(value: str) -> dict[str, str]:
+    """Read a setting that names templates, and return the template for each language. The setting itself is text,
+    because settings must be hashable."""
+    pairs = (pair.partition("=") for pair in _pairs(value))
+    return {language.strip(): template.strip() for language, _, template in pairs}
+
+
+def _pairs(templates: str) -> list[str]:
+    return [pair.strip() for pair in templates.split(",") if pair.strip()]

@@ -1,0 +1,125 @@
+"""Checks the texts that operators want to publish.
+
+A text is a Jinja template that may use only a small part of the language: fields and conditions. So nobody can call a
+function, read the attributes of an object, or write a text that never ends.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any, Final
+
+from jinja2 import TemplateSyntaxError, meta, nodes
+
+from contracts.errors import Fault, InvalidInput
+from services.notify.locales import LOCALES
+from services.notify.preferences.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS
+from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, Standing, Topic, render
+
+MAX_SUBJECT: Final = 200
+MAX_BODY: Final = 5_000
+
+OF_A_CASE: Final = (
+    *("number", "item", "link", "progress", "missing", "until", "by", "due", "checked_by", "delivery", "valid_until"),
+    *("step", "later_step"),
+    *RATE,
+)
+OF_AN_APPOINTMENT: Final = ("time", "place", "who")
+OF_A_DRAFT: Final = ("item", "link")
+OF_AN_ACCOUNT: Final = ("link",)
+OF_A_MESSAGE: Final = ("number", "link")
+OF_AN_OVERDUE_RATING: Final = ("item", "link", "department")
+
+EXAMPLE: Final = Standing(
+    "correction_requested",
+    missing=({"zh-Hans": "租赁合同", "zh-Hant": "租賃合約", "en": "Lease"},),
+    answer_by=date(2027, 1, 4),
+    due_on=date(2027, 1, 15),
+    delivery=("download", "counter"),
+    valid_until=date(2027, 12, 31),
+    code="abcde-fghjk",
+)
+"""An invented state of a case. It is used to preview a text without a real case."""
+
+EXAMPLE_NUMBER: Final = "202701010000018"
+EXAMPLE_NAMES: Final = {"zh-Hans": "居住证申领", "zh-Hant": "居住證申領", "en": "Residence permit"}
+
+_ALLOWED: Final = (
+    *(nodes.Output, nodes.TemplateData, nodes.Name, nodes.Const, nodes.If, nodes.CondExpr),
+    *(nodes.Compare, nodes.Operand, nodes.And, nodes.Or, nodes.Not),
+)
+
+
+def fields_of(event: str) -> tuple[str, ...]:
+    """Return the names of the fields, such as `number`, that a text about this event may contain."""
+    if event.startswith(("account.", "rater.")):
+        return OF_AN_ACCOUNT
+    if event.startswith("rectification.escalated"):
+        return OF_AN_OVERDUE_RATING
+    if event.startswith("draft.") or event == APPLY_NOW:
+        return OF_A_DRAFT
+    about = OF_A_MESSAGE if event.startswith("message.") else OF_A_CASE
+    if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:
+        about = (*about, *OF_AN_APPOINTMENT)
+    return (*about, "department") if ".escalated" in event else about
+
+
+def require_texts(event: str, texts: object) -> dict[str, dict[str, str]]:
+    """Check the texts that an operator has written, and return subject and body in every language. Raise `InvalidInput`
+    with a fault for each text that is wrong."""
+    given = texts if isinstance(texts, Mapping) else {}
+    faults = []
+    said: dict[str, dict[str, str]] = {}
+    for locale in LOCALES:
+        own = given.get(locale)
+        said[locale] = {}
+        for part, most in (("subject", MAX_SUBJECT), ("body", MAX_BODY)):
+            text = own.get(part) if isinstance(own, Mapping) else None
+            text = text.strip().replace("\r\n", "\n") if isinstance(text, str) else ""
+            pointer = f"/texts/{locale}/{part}"
+            faults += [
+                Fault(pointer=pointer, rule=rule, value=value) for rule, value in _faults(event, text, most, part)
+            ]
+            said[locale][part] = text
+    if faults:
+        raise InvalidInput(faults)
+    return said
+
+
+def _faults(event: str, text: str, most: int, part: str) -> Iterator[tuple[str, Any]]:
+    if not text:
+        yield "required", True
+        return
+    if len(text) > most:
+        yield "maxLength", most
+        return
+    if part == "subject" and "\n" in text:
+        yield "oneLine", True
+    try:
+        tree = ENVIRONMENT.parse(text)
+    except TemplateSyntaxError as error:
+        yield "template", error.lineno
+        return
+    if strange := next((node for node in _nodes(tree) if not isinstance(node, _ALLOWED)), None):
+        yield "template", strange.lineno
+    elif unknown := sorted(meta.find_undeclared_variables(tree) - set(fields_of(event))):
+        yield "field", unknown
+
+
+def _nodes(node: nodes.Node) -> Iterator[nodes.Node]:
+    for child in node.iter_child_nodes():
+        yield child
+        yield from _nodes(child)
+
+
+def require_readable(event: str, texts: Mapping[str, Mapping[str, str]]) -> None:
+    """Check that texts can be rendered, both if everything about a case is known and if nothing is. Raise
+    `InvalidInput` if that fails."""
+    for locale in LOCALES:
+        for standing in (EXAMPLE, None):
+            try:
+                render(Topic(event, "1", "1", "1", standing), locale, {}, "", texts[locale])
+            except Exception as error:
+                # whatever the error is, the template has caused it
+                raise InvalidInput([Fault(pointer=f"/texts/{locale}/body", rule="template", value=1)]) from error

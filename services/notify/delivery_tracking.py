@@ -1,0 +1,251 @@
+"""Shows whether each message was sent: to citizens, to staff who may see the case, and to operators."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass
+from datetime import UTC, datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import text
+
+from chassis.db.database import Database, Session
+from contracts.actors import Actor
+from contracts.errors import NotPermitted
+from services.notify.deliveries import has_left_digest
+from services.notify.domain import EXTRA_CHANNELS, MAIL
+from services.notify.preferences.store import LISTED_WORK
+from services.notify.preferences.topics import DIGEST
+from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN
+from services.notify.sender.rejected_templates import list_refused
+
+MOST = 500
+"""How many messages a list has at most. There are a few dozen about a case. An operator who lists failed messages sees
+the newest ones."""
+
+REASONS = {
+    "NoAddress": "no-address",
+    "NotWanted": "expired",
+    "MailRefused": "refused",
+    "SmsRefused": "refused",
+    "MailDeferred": "deferred",
+    "SmsDeferred": "deferred",
+    "ConnectionEnded": "interrupted",
+    "SmsUnavailable": "away",
+    "unanswered": "interrupted",
+}
+"""Maps the first word of a saved error to the reason that is shown. The list also has the words that the first release
+has saved."""
+
+_WORDS = (
+    *("no-address", "expired", "refused", "deferred", "interrupted", "away", "undelivered"),
+    *("quiet", "night", "digest"),
+)
+_WAITS_FOR_PEOPLE = ("printing", "printed")
+"""Reasons that mean that a letter waits for an officer. They are shown as they are, like those in `_WORDS`. Any other
+reason is shown as `fault`, and its cause is in the log."""
+
+_ABOUT_RATINGS = ("rating.", "rectification.", "rater.")
+_EVENTS = {
+    CODE: "code.issued",
+    NOTICE: "account.security-changed",
+    RECOVERY: "account.security-changed",
+    TAKEN: "code.issued",
+    REQUEST: "code.issued",
+}
+"""The event type that is shown for messages that no event has caused, such as one-time codes."""
+
+_GIVEN_UP = """
+    status = 'failed' AND listed_in IS NULL
+    -- messages that nobody needed any more, or to people without such an address, are no failures
+    AND last_error NOT IN ('expired', 'NotWanted', 'no-address', 'NoAddress')
+    -- a refused text is listed once by itself, and its news was sent on another channel
+    AND last_error NOT LIKE 'text %'
+"""
+_UNTOLD = f"""
+    NOT EXISTS (
+        SELECT FROM deliveries AS other
+        WHERE other.event_id = deliveries.event_id AND other.recipient = deliveries.recipient
+            AND other.status <> 'failed' AND other.channel <> ALL (CAST(:extra AS text[]))
+    )
+    -- what goes on another channel is not the digest, but the news in it
+    AND (deliveries.event <> '{DIGEST}' OR EXISTS (
+        SELECT FROM deliveries AS listed
+        WHERE listed.listed_in = deliveries.event_id AND NOT {has_left_digest("listed")}
+    ))
+"""  # noqa: S608 - no value is in it
+
+# a message in the inbox counts as sent when it is written
+_FIND = text(
+    f"""
+    SELECT CAST(id AS text) AS id, CAST(event_id AS text) AS event_id, event, recipient, number,
+        'inbox' AS channel, 'sent' AS status, 1 AS attempts,
+        at AS created_at, at AS sent_at, CAST(NULL AS timestamptz) AS next_attempt_at, CAST(NULL AS text) AS last_error,
+        text_version
+    FROM messages
+    WHERE (:id IS NULL OR id = CAST(:id AS uuid)) AND (:number IS NULL OR number = :number)
+        AND (:recipient IS NULL OR recipient = :recipient) AND NOT :failed
+    UNION ALL
+    SELECT CAST(id AS text), CAST(event_id AS text), event, recipient, number, channel, status, attempts,
+        created_at, sent_at, next_attempt_at, last_error, text_version
+    FROM deliveries
+    WHERE (:id IS NULL OR id = CAST(:id AS uuid)) AND (:number IS NULL OR number = :number)
+        AND (:recipient IS NULL OR recipient = :recipient)
+        AND (NOT :failed OR {_GIVEN_UP})
+        AND (NOT :untold OR {_UNTOLD})
+        AND NOT (channel LIKE 'test-%' AND :number IS NOT NULL)
+        -- most people have neither a browser nor a chat that takes notices: the first attempt removes such a row
+        AND NOT (
+            channel = ANY (CAST(:extra AS text[])) AND status = 'pending'
+            AND COALESCE(last_error, 'quiet') IN ('quiet', 'night')
+        )
+    ORDER BY created_at DESC, id LIMIT :most
+    """  # noqa: S608 - no value is in it
+)
+# after the last attempt, `next_attempt_at` says when it was made. In the first minutes every failure counts, so
+# that operators hear of a provider that refuses everything, although people are told on another channel
+_COUNT_GIVEN_UP = text(
+    f"""
+    SELECT count(*) FROM deliveries
+    WHERE next_attempt_at > now() - interval '1 hour' AND {_GIVEN_UP}
+        AND (next_attempt_at > now() - interval '10 minutes' OR {_UNTOLD})
+    """  # noqa: S608 - no value is in it
+)
+# messages that a digest lists are sent again with the digest
+_RETRY = text(
+    """
+    UPDATE deliveries SET status = 'pending', attempts = 0, next_attempt_at = now(), last_error = NULL
+    WHERE status = 'failed' AND id = ANY(CAST(:ids AS uuid[])) AND listed_in IS NULL
+    """
+)
+
+_PRUNE = text(
+    """
+    DELETE FROM deliveries WHERE id IN (
+        SELECT id FROM deliveries WHERE status <> 'pending' AND created_at < now() - make_interval(days => :days)
+        ORDER BY created_at LIMIT :batch
+    )
+    """
+)
+_PRUNE_BATCH = 5_000
+
+
+@dataclass(frozen=True, slots=True)
+class Wanted:
+    """The conditions of a search for messages. A field that is None sets no condition.
+
+    `untold` leaves out messages whose recipient was told the same on another channel, or will be.
+    """
+
+    number: str | None = None
+    recipient: str | None = None
+    failed: bool = False
+    id: str | None = None
+    untold: bool = False
+
+
+def list_of_case(session: Session, actor: Actor, number: str, case: Mapping[str, Any] | None) -> dict[str, Any]:
+    """List the messages about a case, the newest first.
+
+    `case` is the case as the service `cases` has just shown it to this actor. For operators it is None, because they
+    may not see cases. Citizens see only what was sent to themselves. Somebody who acts for a citizen does not see
+    messages about ratings, because opinions are personal.
+    """
+    if not actor.has_role("operator") and (case is None or case.get("number") != number):
+        raise NotPermitted("list_deliveries")
+    recipient = None if actor.roles else actor.subject
+    sent = find(session, Wanted(number, recipient))
+    if actor.is_for_another:
+        sent = [row for row in sent if not row.event.startswith(_ABOUT_RATINGS)]
+    return {"items": [_view(row) for row in sent]}
+
+
+def list_given_up(session: Session, actor: Actor) -> dict[str, Any]:
+    """List for operators the messages that were given up and reached nobody on another channel, the newest first, and
+    the texts that a provider refuses."""
+    _require_operator(actor)
+    return {
+        "items": [_view(row) | {"number": row.number} for row in find(session, Wanted(failed=True, untold=True))],
+        "texts": [
+            {
+                "provider": row.provider,
+                "text": row.text,
+                "event": _EVENTS.get(row.about, row.about),
+                "reason": row.reason,
+                "at": _time(row.refused_at),
+            }
+            for row in list_refused(session)
+        ],
+    }
+
+
+def retry_given_up(session: Session, actor: Actor, ids: Sequence[str]) -> int:
+    """Send messages again that were given up. Return how many there are. Only operators can ask for this. Raise
+    `NotPermitted` for everybody else."""
+    _require_operator(actor)
+    return retry(session, [each for each in ids[:MOST] if _is_uuid(each)])
+
+
+def _require_operator(actor: Actor) -> None:
+    if not actor.has_role("operator"):
+        raise NotPermitted("list_deliveries")
+
+
+def _is_uuid(text: object) -> bool:
+    try:
+        return bool(UUID(str(text)))
+    except ValueError:
+        return False
+
+
+def find(session: Session, wanted: Wanted) -> Sequence[Any]:
+    return session.execute(_FIND, asdict(wanted) | {"most": MOST, "extra": list(EXTRA_CHANNELS)}).all()
+
+
+def count_given_up(session: Session) -> int:
+    """Return how many messages were given up in the last hour and have still not reached their recipients."""
+    return int(session.execute(_COUNT_GIVEN_UP, {"extra": list(EXTRA_CHANNELS)}).scalar_one())
+
+
+def retry(session: Session, ids: Sequence[str]) -> int:
+    """Send messages with these ids again if they were given up. Return how many there are."""
+    return int(session.execute(_RETRY, {"ids": list(ids)}).rowcount)
+
+
+def prune(database: Database, days: int) -> None:
+    """Delete deliveries that are finished and older than `days` days. The messages in people's inboxes stay."""
+    deleted = _PRUNE_BATCH
+    while deleted == _PRUNE_BATCH:
+        with database.transaction() as session:
+            deleted = session.execute(_PRUNE, {"days": days, "batch": _PRUNE_BATCH}).rowcount
+
+
+def reason_of(error: str | None) -> str | None:
+    """Return why the last attempt to send a message failed, with the server's answer if there is one: `refused 550`."""
+    if error is None:
+        return None
+    word, _, answer = error.partition(" ")
+    word = REASONS.get(word, word)
+    return f"{word if word in (*_WORDS, *_WAITS_FOR_PEOPLE) else 'fault'} {answer}".strip()
+
+
+def _view(row: Any) -> dict[str, Any]:
+    return {
+        "id": row.id,
+        "at": _time(row.created_at),
+        "event": row.event,
+        "event_id": row.event_id,
+        # shown as mail, because most people get this digest by mail
+        "channel": MAIL if row.channel == LISTED_WORK else row.channel.removeprefix("listed-"),
+        "status": "waiting" if row.status in ("pending", "printed") else row.status,
+        "reason": reason_of(row.last_error),
+        "text_version": row.text_version,
+        "attempts": row.attempts,
+        "sent_at": _time(row.sent_at),
+        "next_try": _time(row.next_attempt_at) if row.status == "pending" and row.last_error != "printing" else None,
+    }
+
+
+def _time(at: datetime | None) -> str | None:
+    return at.astimezone(UTC).isoformat().replace("+00:00", "Z") if at else None

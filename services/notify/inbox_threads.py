@@ -1,0 +1,163 @@
+"""Reads the inbox as its page shows it: messages about the same matter are one thread, with the newest one in front.
+
+Messages about one case, or about one message to a department, have the same number and are one thread. So are all
+messages about the security of the account. Any other message is a thread by itself.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.db.prepared_statements import Prepared
+from services.notify import template_versions
+from services.notify.locales import LOCALES
+from services.notify.queries import HelpersOf, find_helpers, present_message, read_cursor, write_cursor
+from services.notify.rendering import SHARED, ItemNames, Topic, name_of, what_happened
+from services.notify.template_versions import Said
+
+LARGEST_PAGE: Final = 50
+MOST_OLDER: Final = 20
+"""How many older messages of a thread are shown behind the newest one at most."""
+
+_SAME_CASE: Final = f"{{a}}.number = {{b}}.number AND '{SHARED}' NOT IN ({{a}}.event, {{b}}.event)"
+"""The SQL condition that two messages are about the same case. Messages that several cases were given to an officer are
+left out, because their `number` is not that of a case, but a count."""
+
+_SAME_THREAD: Final = f"""(
+    {{a}}.id = {{b}}.id OR ({_SAME_CASE}) OR ({{a}}.change IS NOT NULL AND {{b}}.change IS NOT NULL)
+)"""
+
+_THREAD: Final = f"""
+    CASE
+        WHEN change IS NOT NULL THEN 'account'
+        WHEN number IS NULL OR event = '{SHARED}' THEN CAST(id AS text) ELSE number
+    END
+    """
+"""The SQL expression for the thread of a message. All messages of a thread have the same value."""
+
+# `fronts` reads the newest rows first, and asks an index for each whether it is the newest of its thread. All parts see
+# the same messages: one that arrives at this moment is neither shown nor marked as read
+_OPEN = text(
+    f"""
+    WITH fronts AS (
+        SELECT * FROM messages AS front
+        WHERE recipient = :recipient
+          AND (CAST(:id AS uuid) IS NULL OR (at, id) < (CAST(:at AS timestamptz), CAST(:id AS uuid)))
+          AND NOT EXISTS (
+              SELECT FROM messages AS later WHERE later.recipient = :recipient
+                AND {_SAME_CASE.format(a="later", b="front")} AND (later.at, later.id) > (front.at, front.id)
+          )
+          AND NOT (front.change IS NOT NULL AND EXISTS (
+              SELECT FROM messages AS later WHERE later.recipient = :recipient AND later.number IS NULL
+                AND later.change IS NOT NULL AND (later.at, later.id) > (front.at, front.id)
+          ))
+        ORDER BY at DESC, id DESC LIMIT :size + 1
+    ), seen AS (
+        UPDATE messages AS each SET read_at = now()
+        FROM (SELECT * FROM fronts ORDER BY at DESC, id DESC LIMIT :size) AS front
+        WHERE each.recipient = :recipient AND each.read_at IS NULL AND {_SAME_THREAD.format(a="each", b="front")}
+        RETURNING each.id
+    ), unseen AS (
+        SELECT count(DISTINCT {_THREAD}) AS unread FROM messages
+        WHERE recipient = :recipient AND read_at IS NULL AND id NOT IN (SELECT id FROM seen)
+    )
+    SELECT CAST(front.id AS text) AS front, told.*, CAST(told.id AS text) AS name, unseen.unread
+    FROM unseen CROSS JOIN fronts AS front CROSS JOIN LATERAL (
+        SELECT * FROM messages AS each
+        WHERE each.recipient = :recipient AND (each.at, each.id) <= (front.at, front.id)
+          AND {_SAME_THREAD.format(a="each", b="front")}
+        ORDER BY each.at DESC, each.id DESC LIMIT :older + 1
+    ) AS told
+    ORDER BY front.at DESC, front.id DESC, told.at DESC, told.id DESC
+    """  # noqa: S608
+)
+_COUNT = Prepared(
+    "unread",
+    f"SELECT count(DISTINCT {_THREAD}) FROM messages WHERE recipient = :recipient AND read_at IS NULL",  # noqa: S608
+)
+
+_READ_ALL = text("UPDATE messages SET read_at = now() WHERE recipient = :recipient AND read_at IS NULL")
+
+
+@dataclass(frozen=True, slots=True)
+class ThreadPage:
+    """One page of the inbox. `threads` has the rows of each thread with their texts, the newest first, and `next` is
+    the cursor of the next page. `unread` is how many threads on other pages have messages that were not read yet."""
+
+    threads: list[list[tuple[Any, Said]]]
+    next: str | None
+    unread: int
+
+
+def open_inbox(session: Session, recipient: str, cursor: str | None, limit: int) -> ThreadPage:
+    """Return a page of the inbox, and mark the messages of its threads as read. The page still shows which ones were
+    new."""
+    size = min(max(limit, 1), LARGEST_PAGE)
+    at, last = read_cursor(cursor) or (None, None)
+    values = {"recipient": recipient, "at": at, "id": last, "size": size, "older": MOST_OLDER}
+    rows = session.execute(_OPEN, values).all()
+    # leave out a message whose event has no wording yet, so that the rest of the inbox can be shown
+    said = [
+        (row, words)
+        for row, words in zip(rows, template_versions.find(session, rows), strict=True)
+        if words is not None
+    ]
+    threads = [list(of_matter) for _, of_matter in groupby(said, key=lambda each: each[0].front)]
+    shown = threads[:size]
+    after = write_cursor(shown[-1][0][0].at, shown[-1][0][0].name) if len(threads) > size else None
+    return ThreadPage(shown, after, rows[0].unread if rows else 0)
+
+
+def mark_all_read(session: Session, recipient: str) -> None:
+    session.execute(_READ_ALL, {"recipient": recipient})
+
+
+def count_unread(session: Session, recipient: str) -> int:
+    """Return how many threads in a person's inbox have messages that were not read yet."""
+    return int(_COUNT.execute(session, {"recipient": recipient}).scalar_one())
+
+
+def present_threads(
+    page: ThreadPage, names_of: Callable[[str], ItemNames], base_url: str, helpers_of: HelpersOf = lambda _: {}
+) -> dict[str, Any]:
+    """Return a page of the inbox in the form of the API, with its texts in every language. `names_of` and `helpers_of`
+    may call another service, so call this outside a transaction."""
+    helpers = find_helpers((row for thread in page.threads for row, _ in thread), helpers_of)
+    items = {row.item for thread in page.threads for row, _ in thread if row.item}
+    names = {item: names_of(item) for item in items}
+    items_shown = [_present(thread, names, base_url, helpers) for thread in page.threads]
+    return {"items": items_shown, "next": page.next, "unread": page.unread}
+
+
+def _present(
+    thread: list[tuple[Any, Said]],
+    names: Mapping[str, ItemNames],
+    base_url: str,
+    helpers: Mapping[str, Mapping[str, str]],
+) -> dict[str, Any]:
+    """Return one thread in the form of the API. In it, `name` is the name of the service item, or None, and the `title`
+    of a message says what has happened, without this name. If the thread is about a person's message to a department,
+    `message` is the id of that message."""
+    front = thread[0][0]
+    called = names.get(front.item, {})
+    topic = Topic(front.event, front.number, front.item)
+    messages = [present_message(row, said, names.get(row.item, {}), base_url, helpers) for row, said in thread]
+    for message, (row, _) in zip(messages, thread, strict=True):
+        about = Topic(row.event, row.number, row.item)
+        message["title"] = {
+            locale: what_happened(message["subject"][locale], name_of(about, locale, called), row.number)
+            for locale in LOCALES
+        }
+    return {
+        "name": {locale: name_of(topic, locale, called) for locale in LOCALES} if front.item else None,
+        "number": front.number if topic.is_of_case else None,
+        "message": front.number if front.event.startswith("message.") else None,
+        "is_new": any(not message["read"] for message in messages),
+        "messages": messages,
+    }

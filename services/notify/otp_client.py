@@ -1,0 +1,88 @@
+"""Reads the one-time codes that have to be sent from the API. This happens at the moment of sending, and they are never
+stored here."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Set
+from dataclasses import dataclass
+from typing import Any
+
+import httpx2
+
+from services.notify.api_client import Api, ApiUnavailable
+from services.notify.rendering import known_locale
+
+
+@dataclass(frozen=True, slots=True)
+class Code:
+    """A one-time code and the address to which it is sent. `minutes` is how long the code is still valid, rounded
+    up."""
+
+    address: str
+    code: str
+    locale: str
+    minutes: int
+
+
+@dataclass(frozen=True, slots=True)
+class Taken:
+    """An address for which somebody wanted a code, although it belongs to an account already. It gets a message that
+    says so, instead of the code."""
+
+    address: str
+    locale: str
+
+
+@dataclass(frozen=True, slots=True)
+class Asked:
+    """The phone number of somebody who is asked for permission to act for them. It gets a message about this request,
+    instead of a code."""
+
+    address: str
+    locale: str
+
+
+class CodeClient:
+    def __init__(self, api: Api) -> None:
+        self._api = api
+
+    def find(self, challenges: Set[str]) -> dict[str, Code | Taken | Asked]:
+        """Return what has to be sent for each sign-in challenge: a code, or a message instead of it. If a challenge is
+        missing in the answer, nothing needs to be sent for it any more. Raise `ApiUnavailable`."""
+        try:
+            answer = self._api.post("/api/v1/codes", {"challenges": sorted(challenges)})
+            codes = {challenge: _code(fields) for challenge, fields in answer.raise_for_status().json().items()}
+            taken = self._find_in_place("taken", Taken, challenges - codes.keys())
+            asked = self._find_in_place("announced", Asked, challenges - codes.keys() - taken.keys())
+            return codes | taken | asked
+        except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
+            raise ApiUnavailable(f"codes: {type(error).__name__}") from error
+
+    def _find_in_place(
+        self, what: str, of: Callable[[str, str], Taken | Asked], challenges: Set[str]
+    ) -> dict[str, Taken | Asked]:
+        if not challenges:
+            return {}
+        answer = self._api.post(f"/api/v1/codes/{what}", {"challenges": sorted(challenges)})
+        if answer.status_code == httpx2.codes.NOT_FOUND:
+            # a gateway of the former release, during an upgrade
+            return {}
+        found = answer.raise_for_status().json()
+        return {
+            challenge: of(fields["address"], known_locale(fields.get("locale"))) for challenge, fields in found.items()
+        }
+
+    def confirm_sent(self, challenges: Collection[str]) -> None:
+        """Tell the API that codes were sent, so that it deletes them. Raise `ApiUnavailable`.
+
+        The API also does this by itself within five minutes.
+        """
+        try:
+            self._api.post("/api/v1/codes/sent", {"challenges": sorted(challenges)}).raise_for_status()
+        except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
+            raise ApiUnavailable(f"codes: {type(error).__name__}") from error
+
+
+def _code(fields: dict[str, Any]) -> Code:
+    minutes = -(-int(fields["seconds"]) // 60)
+    return Code(fields["address"], fields["code"], known_locale(fields.get("locale")), max(1, minutes))

@@ -1,0 +1,79 @@
+"""Digests: mails that list what has happened within a day or a week.
+
+News for a digest is saved as a delivery that is never sent by itself. When the digest is due, it gets a delivery of its
+own, and the news refers to that (`listed_in`). So no news is sent twice, and a second attempt to send the digest lists
+the same news.
+"""
+
+from __future__ import annotations
+
+import uuid
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import text
+
+from chassis.db import scheduled_events
+from chassis.db.database import Session
+from services.notify.preferences.domain import DAY, next_digest
+from services.notify.preferences.store import LISTED_MAIL
+from services.notify.preferences.topics import DIGEST, DIGESTS
+
+DIGEST_MAIL = "digest-mail"
+
+_WAITING = text(
+    """
+    SELECT p.digest, p.time_zone, min(d.created_at) AS since
+    FROM deliveries AS d JOIN preferences AS p ON p.subject = d.recipient
+    WHERE d.recipient = :recipient AND d.channel = :listed AND d.status = 'pending' AND d.listed_in IS NULL
+    GROUP BY p.digest, p.time_zone
+    """
+)
+_PLAN = text(
+    "UPDATE deliveries SET next_attempt_at = :due, last_error = 'digest'"
+    " WHERE recipient = :recipient AND channel = :listed AND status = 'pending' AND listed_in IS NULL"
+)
+_SEND = text(
+    """
+    WITH listed AS (
+        UPDATE deliveries SET listed_in = CAST(:digest AS uuid)
+        WHERE recipient = :recipient AND channel = :listed AND status = 'pending' AND listed_in IS NULL
+        RETURNING id
+    )
+    INSERT INTO deliveries (id, event_id, event, recipient, channel)
+    SELECT CAST(:digest AS uuid), CAST(:digest AS uuid), :event, :recipient, :channel
+    WHERE EXISTS (SELECT FROM listed)
+    """
+)
+
+
+def plan(session: Session, recipient: str) -> None:
+    """Schedule a digest for a person if there is news that waits for one.
+
+    The time depends on the oldest news, so that newer news does not delay the digest.
+    """
+    waiting = session.execute(_WAITING, {"recipient": recipient, "listed": LISTED_MAIL}).one_or_none()
+    if waiting is None:
+        return
+    due = next_digest(waiting.digest or DAY, waiting.since, ZoneInfo(waiting.time_zone))
+    scheduled_events.at(session, due, DIGEST, recipient, {})
+    session.execute(_PLAN, {"recipient": recipient, "listed": LISTED_MAIL, "due": due})
+
+
+def send(session: Session, recipient: str) -> None:
+    """Add a delivery for a person's digest, which lists all news that waits for it. Do nothing if there is no such
+    news."""
+    values = {"digest": str(uuid.uuid4()), "recipient": recipient, "listed": LISTED_MAIL}
+    session.execute(_SEND, values | {"event": DIGEST, "channel": DIGEST_MAIL})
+
+
+def move(session: Session, former: str, recipient: str) -> None:
+    """Schedule the digests of a former account for the person's other account, so that the waiting news is listed
+    there."""
+    for name in DIGESTS:
+        scheduled_events.copy(session, name, former, recipient)
+    plan(session, recipient)
+
+
+def forget(session: Session, recipient: str) -> None:
+    for name in DIGESTS:
+        scheduled_events.cancel(session, name, recipient)

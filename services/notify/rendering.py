@@ -1,0 +1,506 @@
+"""Writes the texts of messages for all channels. The texts come from `templates/<locale>.yaml`, whose templates are
+compiled only once."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import cache, lru_cache
+from pathlib import Path
+from typing import Any, Final
+
+from jinja2 import Environment, StrictUndefined, Template
+
+from chassis.util import yaml_files
+from services.notify.domain import Form
+from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
+from services.notify.preferences.topics import OF_CASES
+
+_TEMPLATES = Path(__file__).with_name("templates")
+_LONGEST_NAME = 80
+
+_OPERATORS = ("escalated-further", "escalated-unattended")
+
+CODE, NOTICE, RECOVERY, TAKEN, REQUEST = "code", "notice", "recovery", "taken", "request"
+"""The subjects of messages that are about no event: a one-time code, a security notice, setting a new password, an
+address that gets no code because it has an account already, and a request for permission to act for the person."""
+
+ItemNames = Mapping[str, str]
+"""The name of a service item in each language. It is empty if the name is not available."""
+
+
+@dataclass(frozen=True, slots=True)
+class Text:
+    """The text of a message in one language. `subject` is one line. `body` is plain text with empty lines between
+    paragraphs."""
+
+    subject: str
+    body: str
+
+
+@dataclass(frozen=True, slots=True)
+class Appointment:
+    """When and where the applicant has an appointment, and who comes for the office. Everything but the day may be
+    empty."""
+
+    on: date
+    time: str = ""
+    place: str = ""
+    who: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """The state of a case at the moment when a message about it is sent.
+
+    - `decision`: `approved` or `refused` while the case has this decision, and None otherwise.
+    - `missing`: the names of what the applicant was asked for, by locale. `answer_by` is the last day for it.
+    - `due_on`: the day by which a decision was promised.
+    - `delivery`: how the applicant can get the result. `valid_until` says how long the result is valid.
+    - `department_name` and `halls` (by their codes): who works on the case.
+    - `progress_link`: shows the progress. `code`: rates a closed case. Nobody has to sign in for either.
+    - `late_days`: how many working days have passed since the promised limit.
+    - `officer`: the name of the officer who has an overdue case. None if nobody has it, and empty if no name is known.
+    - `assignee`: the account of this officer. `handled_by`: the department that works on the case.
+    - `helpers`: the names of people who have acted for the applicant, by the events of their acts.
+    - `named`: a part of the name of whom the case is about. Parents apply for each of their children.
+    - `appointment`: the one for which the case is suspended.
+    - `step`: the name of the step that the applicant has to confirm. Empty if there is none, and None if it is unknown.
+    - `later_step`: the name of a step of the applicant that is still to come.
+    - `phone`, `has_postal_address`: the addresses that belong to the case, for an account that has none.
+    """
+
+    status: str
+    missing: tuple[ItemNames, ...] = ()
+    answer_by: date | None = None
+    due_on: date | None = None
+    delivery: tuple[str, ...] = ()
+    valid_until: date | None = None
+    department: str | None = None
+    department_name: ItemNames = field(default_factory=dict)
+    halls: Mapping[str, ItemNames] = field(default_factory=dict)
+    code: str | None = None
+    progress_link: str | None = None
+    late_days: int = 0
+    officer: str | None = ""
+    assignee: str | None = None
+    handled_by: str | None = None
+    decision: str | None = None
+    named: str = ""
+    appointment: Appointment | None = None
+    step: ItemNames | None = None
+    later_step: ItemNames = field(default_factory=dict)
+    helpers: Mapping[str, str] = field(default_factory=dict)
+    phone: str = ""
+    has_postal_address: bool = False
+
+
+SHARED: Final = "work.shared"
+"""The event that several cases were given to an officer at once. In this event, `number` is how many cases there
+are."""
+
+_WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opinion-ended-department": "opinions"}
+"""Events whose link leads to a worklist. Whoever was asked for an opinion may no longer open the case."""
+
+APPLY_NOW: Final = "reminder.apply-now"
+"""The event for a person who has asked to be told when they can apply for a service. It names the service item, and no
+case."""
+
+
+@dataclass(frozen=True, slots=True)
+class Topic:
+    """What a message is about: the type of an event, and the case to which it belongs. Events of accounts have neither
+    `number` nor `item`.
+
+    For a message to a department, `number` is the id of that message, and there is no item. If several cases were given
+    to an officer, `number` is how many there are.
+
+    `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
+    staff, because operators may not see cases. In the inbox there is no `standing`, because a message there keeps its
+    text when the case changes. `is_without_sign_in` says that the recipient may be unable to sign in.
+    """
+
+    event: str
+    number: str | None
+    item: str | None
+    department: str | None = None
+    standing: Standing | None = None
+    is_without_sign_in: bool = False
+
+    def link(self, base_url: str) -> str:
+        if self.event.startswith("draft."):
+            return f"{base_url}/cases"
+        if self.is_for_operators:
+            return f"{base_url}/operator/staff"
+        if self.event.startswith("rater."):
+            return f"{base_url}/rate/answer"
+        if self.event == "rectification.escalated":
+            return f"{base_url}/work/rectifications"
+        if self.event.startswith("rectification."):
+            return f"{base_url}/cases/{self.number}/rectification"
+        if self.event in _WORKLISTS:
+            return f"{base_url}/work?shown={_WORKLISTS[self.event]}"
+        if not self.is_of_case:
+            return f"{base_url}/{'work/' if self.event == 'message.escalated' else ''}messages/{self.number}"
+        return _progress(self, base_url) if self.is_without_sign_in else f"{base_url}/{self._page}"
+
+    @property
+    def _page(self) -> str:
+        if self.event == APPLY_NOW:
+            return f"items/{self.item}/apply"
+        return f"cases/{self.number}" if self.number else ""
+
+    @property
+    def is_for_operators(self) -> bool:
+        return self.event.endswith(_OPERATORS)
+
+    @property
+    def is_for_staff(self) -> bool:
+        return self.event not in OF_CASES and (self.event.startswith("work.") or ".escalat" in self.event)
+
+    @property
+    def is_of_case(self) -> bool:
+        """Whether `number`, if there is one, is the number of a case."""
+        return not self.event.startswith("message.") and self.event != SHARED
+
+
+@dataclass(frozen=True, slots=True)
+class Security:
+    """The texts of security notices in one language. `changes` has a text for each kind of change. It is followed by
+    one of the texts in `more`, which say what the owner can do."""
+
+    factors: Mapping[str, str]
+    changes: Mapping[str, Mapping[str, Template]]
+    more: Mapping[str, Template]
+
+
+@dataclass(frozen=True, slots=True)
+class MailWords:
+    """Words that only the HTML part of a mail has: the platform's name, and the words on a button."""
+
+    platform: str
+    button: str
+
+
+@dataclass(frozen=True, slots=True)
+class WorkWords:
+    """The texts of the daily message that lists escalations for staff. `parts` has the heading for each kind of entry,
+    which says what is to be done."""
+
+    subject: Template
+    body: Template
+    entry: Template
+    parts: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Wording:
+    mail: Template
+    security: Security
+    code_subject: Template
+    code_body: Template
+    taken: Text
+    events: Mapping[str, Mapping[str, str]]
+    html: MailWords
+    sms: dict[str, Template]
+    digest_subject: Template
+    digest_body: Template
+    work: WorkWords
+    choices: Template
+    helped: Mapping[str, Template]
+
+
+RATE: Final = tuple(f"rate_{score}" for score in range(5, 0, -1))
+"""The names of the fields that a text can use for the links to rate a case, one for each score."""
+
+
+def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapping[str, str] | None = None) -> Text:
+    """Write a message for the inbox. If the item's name is not known, its code is used.
+
+    `own` has the subject and the body of an operators' text, which replaces the text of the release.
+    """
+    variables = _facts(topic.standing or Standing(""), locale) | {
+        "number": topic.number,
+        "item": _matter(topic, locale, names),
+        "department": topic.department,
+        "link": topic.link(base_url),
+        "progress": _progress(topic, base_url),
+    }
+    variables |= _rating_links(topic, base_url)
+    said = own or shipped(topic.event, locale)
+    subject, body = (_template(said[part]).render(variables) for part in ("subject", "body"))
+    # if a text leaves out a part, the empty lines around it are still there
+    body = _EMPTY_LINES.sub("\n\n", body).strip()
+    if helper := (topic.standing.helpers.get(topic.event) if topic.standing else None):
+        # the first paragraph says what has happened, and the next one is what a list of messages shows of it
+        what, _, rest = body.partition("\n\n")
+        body = f"{what}\n\n{_helped(topic.event, locale, helper)}\n\n{rest}".rstrip()
+    return Text(_one_line(subject), body)
+
+
+def _matter(topic: Topic, locale: str, names: ItemNames) -> str:
+    """Return the name of the service item. For the applicant, add a part of the name of the person whom the case is
+    about."""
+    named = topic.standing.named if topic.standing and not topic.is_for_staff else ""
+    matter = name_of(topic, locale, names)
+    if not (named and matter):
+        return matter
+    return f"{matter} ({named})" if locale == "en" else f"{matter}（{named}）"
+
+
+def _helped(event: str, locale: str, helper: str) -> str:
+    """Return the sentence that names who has acted for the applicant. It is no part of the text, because operators may
+    have written that themselves."""
+    helped = wording_of(locale).helped
+    return helped.get(event, helped["other"]).render(name=_one_line(helper)[:_LONGEST_NAME])
+
+
+def events() -> tuple[str, ...]:
+    """Return the types of all events that have a text."""
+    return tuple(wording_of(DEFAULT_LOCALE).events)
+
+
+def shipped(event: str, locale: str) -> Mapping[str, str]:
+    """Return the subject and the body of the text about an event that comes with this release. Raise `KeyError` if
+    there is none."""
+    return wording_of(locale).events[event]
+
+
+@lru_cache(maxsize=1_000)
+def _template(source: str) -> Template:
+    return ENVIRONMENT.from_string(source)
+
+
+_EMPTY_LINES = re.compile(r"\n{3,}")
+
+
+def _facts(standing: Standing, locale: str) -> dict[str, Any]:
+    appointment = standing.appointment
+    day = standing.answer_by or (appointment.on if appointment else None)
+    return {
+        "missing": "\n".join(f"- {_one_line(in_language(name, locale))}" for name in standing.missing),
+        "until": _last_day(day, locale),
+        "by": _day_and_month(day, locale),
+        "time": appointment.time if appointment else "",
+        "place": _one_line(appointment.place) if appointment else "",
+        "who": _one_line(appointment.who) if appointment else "",
+        "step": _one_line(in_language(standing.step or {}, locale)),
+        "later_step": _one_line(in_language(standing.later_step, locale)),
+        "due": _spelled(standing.due_on, locale),
+        # until a case is accepted, its time limit is the one for the first check of the application
+        "checked_by": _spelled(standing.due_on if standing.status == "submitted" else None, locale),
+        "delivery": standing.delivery,
+        "valid_until": _spelled(standing.valid_until, locale),
+    }
+
+
+def _progress(topic: Topic, base_url: str) -> str:
+    """Return the link to the progress of a case, for which nobody has to sign in. The secret in the link is behind `#`,
+    because browsers do not send that part to a server."""
+    link = topic.standing.progress_link if topic.standing else None
+    return f"{base_url}/progress#{link}" if link else f"{base_url}/progress?number={topic.number}"
+
+
+def _rating_links(topic: Topic, base_url: str) -> dict[str, str]:
+    """Return a link for each score with which a person can rate the case. It opens the form with this score chosen, and
+    rates nothing by itself.
+
+    The code that allows the rating is behind `#`. Browsers do not send that part to a server, so the code is in no log.
+    """
+    code = topic.standing.code if topic.standing else None
+    if code is None:
+        return dict.fromkeys(RATE, "")
+    address = f"{base_url}/rate?number={topic.number}"
+    return {field: f"{address}&score={field[-1]}#{code}" for field in RATE}
+
+
+def in_language(name: ItemNames, locale: str) -> str:
+    """Return a name in this language, or in the closest one that it has. Imported service items have no English
+    name."""
+    return name.get(closest((each for each in name if name[each]), locale) or "", "")
+
+
+def _spelled(day: date | None, locale: str) -> str:
+    if day is None:
+        return ""
+    return f"{day.day} {day:%B %Y}" if locale == "en" else f"{day.year}年{day.month}月{day.day}日"
+
+
+def _day_and_month(day: date | None, locale: str) -> str:
+    """Write a date for the title of a message, without the year. Nobody gets a whole year for an answer, so the day is
+    clear."""
+    if day is None:
+        return ""
+    return f"{day.day} {day:%B}" if locale == "en" else f"{day.month}月{day.day}日"
+
+
+def in_few_characters(day: date, locale: str) -> str:
+    """Write a date for a parameter of a template that a provider has approved. It has at most six characters."""
+    return f"{day.day} {day:%b}" if locale == "en" else _day_and_month(day, locale)
+
+
+def _last_day(day: date | None, locale: str) -> str:
+    """Write the last day for an answer, with its day of the week, because people may have to come to a counter by
+    then."""
+    if day is None:
+        return ""
+    spelled = _spelled(day, locale)
+    return f"{day:%A}, {spelled}" if locale == "en" else f"{spelled}星期{'一二三四五六日'[day.weekday()]}"
+
+
+def render_mail(
+    topic: Topic, locale: str, names: ItemNames, base_url: str, name: str, own: Mapping[str, str] | None = None
+) -> Text:
+    """Write a message as a mail: a greeting, the text, a link and the sender. `name` is the recipient's name and may be
+    empty."""
+    # staff sign in, so they need no link that works without it
+    standing = None if topic.is_for_staff else topic.standing
+    progress = _progress(topic, base_url) if standing and standing.progress_link else ""
+    return as_mail(render(topic, locale, names, base_url, own), locale, topic.link(base_url), name, progress)
+
+
+def as_mail(text: Text, locale: str, link: str, name: str, progress: str = "") -> Text:
+    """Return a text in the form of a mail, with a greeting before it, and the link and the sender after it. `name` is
+    the recipient's name and may be empty.
+
+    `progress` is a second link, which shows the progress without signing in.
+    """
+    greeted = _one_line(name)[:_LONGEST_NAME]
+    said = wording_of(locale).mail.render(name=greeted, body=text.body, link=link, progress=progress)
+    return Text(text.subject, said)
+
+
+def render_digest(news: Sequence[tuple[str, str]], locale: str, base_url: str, name: str) -> Text:
+    """Write the mail of a digest. `news` has a link and a subject for each message that it lists. Messages with the
+    same link are listed together."""
+    subjects: dict[str, list[str]] = {}
+    for link, subject in news:
+        subjects.setdefault(link, []).append(subject)
+    parts = ["\n".join((*(f"- {subject}" for subject in told), link)) for link, told in subjects.items()]
+    wording = wording_of(locale)
+    body = wording.digest_body.render(news="\n\n".join(parts))
+    digest = Text(wording.digest_subject.render(count=len(news)), body)
+    return as_mail(digest, locale, f"{base_url}/inbox", name)
+
+
+def with_choices(text: Text, locale: str, base_url: str) -> Text:
+    """Return a mail with one more line at its end, which links to the preferences for messages."""
+    line = wording_of(locale).choices.render(link=f"{base_url}/inbox/preferences")
+    return Text(text.subject, f"{text.body.rstrip()}\n{line}\n")
+
+
+def render_as(
+    form: Form,
+    topic: Topic,
+    locale: str,
+    names: ItemNames,
+    base_url: str,
+    name: str,
+    own: Mapping[str, str] | None = None,
+    is_whole: bool = False,
+) -> Text:
+    """Write a message in the form that a channel needs. A notice in a browser has only the subject and a link. Letters
+    are completed later, when they are printed.
+
+    `is_whole` means that `own` was written for this channel alone. A text message then has this text and nothing else.
+    """
+    if form is Form.MAIL:
+        return render_mail(topic, locale, names, base_url, name, own)
+    if form is not Form.PAPER and topic.standing is not None:
+        # others see the screen of a phone, so a text message names nobody
+        topic = replace(topic, standing=replace(topic.standing, named=""))
+    if form is Form.PAPER and topic.standing is not None:
+        # on paper nobody can press the links for rating, and the link to the progress is too long to type
+        topic = replace(topic, standing=replace(topic.standing, code=None, progress_link=None))
+    text = render(topic, locale, names, base_url, own)
+    if form is Form.NOTICE:
+        return Text(text.subject, topic.link(base_url))
+    if form is Form.CHAT:
+        return Text(text.subject, f"{text.subject}\n{topic.link(base_url)}")
+    if form is Form.SHORT and not is_whole:
+        said = _without_matter(topic, locale, names, base_url, own)
+        return Text(said, f"{said}\n{topic.link(base_url)}")
+    return text
+
+
+def _without_matter(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapping[str, str] | None) -> str:
+    """Return what has happened, as the subject of a message says it, but without the name of the service item.
+
+    A text that operators have written for all channels may have this name in the middle. Then the subject of the
+    release is used.
+    """
+    matter = name_of(topic, locale, names)
+    said = what_happened(render(topic, locale, names, base_url, own).subject, matter, topic.number)
+    if matter and matter in said:
+        said = what_happened(render(topic, locale, names, base_url).subject, matter, topic.number)
+    return said
+
+
+def name_of(topic: Topic, locale: str, names: ItemNames) -> str:
+    """Return the name of the service item that a message is about, or the item's code if the name is not known."""
+    return _one_line(in_language(names, locale) or topic.item or "")
+
+
+def what_happened(subject: str, matter: str, number: str | None) -> str:
+    """Return the subject of a message without its end, where the name of the service item and the number are."""
+    for behind in (f"（{number}）", f"({number})", matter):
+        subject = subject.removesuffix(behind).rstrip(" :：")
+    return subject
+
+
+def how_to_rate(locale: str) -> str:
+    """Return the line of a text message that explains how to rate a case by replying to it."""
+    return wording_of(locale).sms["rate"].render()
+
+
+def mail_words(locale: str) -> MailWords:
+    return wording_of(locale).html
+
+
+def known_locale(*wishes: str | None) -> str:
+    """Return the first of these locales in which there are texts. If there is none, return the default locale."""
+    return next((wish for wish in wishes if wish in LOCALES), DEFAULT_LOCALE)
+
+
+def _one_line(text: str) -> str:
+    return " ".join(text.split())
+
+
+# the output is plain text and JSON, not markup, so nothing is escaped
+ENVIRONMENT = Environment(undefined=StrictUndefined, autoescape=False, trim_blocks=True, lstrip_blocks=True)  # noqa: S701
+
+
+@cache
+def wording_of(locale: str) -> Wording:
+    source = yaml_files.read_shipped(_TEMPLATES / f"{locale}.yaml")
+    told = source["security"]
+
+    work = dict(source["work-digest"])
+    parts = work.pop("parts")
+
+    def compiled(texts: Mapping[str, str]) -> dict[str, Template]:
+        return {name: ENVIRONMENT.from_string(words.rstrip()) for name, words in texts.items()}
+
+    return Wording(
+        mail=ENVIRONMENT.from_string(source["mail"]),
+        security=Security(
+            told["factors"],
+            {change: compiled(said) for change, said in told["changes"].items()},
+            compiled(told["more"]),
+        ),
+        code_subject=ENVIRONMENT.from_string(source["code"]["subject"]),
+        code_body=ENVIRONMENT.from_string(source["code"]["body"]),
+        taken=Text(**source["taken"]),
+        events={
+            event: {part: text.rstrip() for part, text in texts.items()} for event, texts in source["events"].items()
+        },
+        html=MailWords(**source["html"]),
+        sms=compiled(source["sms"]),
+        digest_subject=ENVIRONMENT.from_string(source["digest"]["subject"]),
+        digest_body=ENVIRONMENT.from_string(source["digest"]["body"].rstrip()),
+        work=WorkWords(**compiled(work), parts=parts),
+        choices=ENVIRONMENT.from_string(source["choices"]),
+        helped=compiled(source["helped"]),
+    )

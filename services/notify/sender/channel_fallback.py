@@ -1,0 +1,77 @@
+"""Lets news go by another channel if its own has not worked for a day, for example because the contract with the
+provider has ended. Otherwise, somebody would miss a time limit while their email address works.
+
+This is only done for what people must do. All other news waits until the provider works again. Letters take work, so
+they are only written after three days. If no other channel delivers, the news waits on its own again (`fall_back`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from services.notify.channels.base import Provider
+from services.notify.deliveries import IS_HELD, LONG_OUTAGE, fall_back
+from services.notify.domain import BY_HAND, EXTRA_CHANNELS
+from services.notify.preferences.topics import ACTION, URGENT_LETTERS, events_of
+from services.notify.sender.circuit_breaker import Condition
+
+MOST = 500
+
+# while the same news may still arrive by another channel, it needs no detour. If none of its channels works, it leaves
+# all of them at once. Nobody else may settle it meanwhile (`deliveries.hold`)
+_GIVE_UP = text(
+    f"""
+    UPDATE deliveries SET status = 'failed', last_error = :outage WHERE id IN (
+        SELECT id FROM (
+            SELECT id, event_id, recipient FROM deliveries AS late
+            WHERE status = 'pending' AND channel = ANY (CAST(:away AS text[])) AND event = ANY (CAST(:urgent AS text[]))
+              AND next_attempt_at <= now() AND locked_until IS NULL AND created_at < now() - interval '1 day'
+              AND NOT EXISTS (
+                  SELECT FROM deliveries AS other
+                  WHERE other.event_id = late.event_id AND other.recipient = late.recipient AND other.id <> late.id
+                    AND other.status <> 'failed' AND other.channel <> ALL (CAST(:extra AS text[]))
+                    AND (other.status <> 'pending' OR other.channel <> ALL (CAST(:away AS text[])))
+              )
+              AND EXISTS (
+                  SELECT FROM unnest(CAST(:working AS text[])) AS way (channel) WHERE NOT EXISTS (
+                      SELECT FROM deliveries AS tried
+                      WHERE tried.event_id = late.event_id AND tried.recipient = late.recipient
+                        AND tried.channel = way.channel
+                  ) AND (
+                      channel <> ALL (CAST(:by_hand AS text[]))
+                      OR late.event = ANY (CAST(:by_letter AS text[])) AND late.created_at < now() - interval '3 days'
+                  )
+              )
+            ORDER BY created_at LIMIT :most FOR UPDATE SKIP LOCKED
+        ) AS late WHERE {IS_HELD}
+    )
+    RETURNING CAST(id AS text)
+    """  # noqa: S608 - no value is in it
+)
+
+
+def list_away(
+    channels: Mapping[str, Sequence[Provider]], conditions: Mapping[str, Condition], fallbacks: Collection[str]
+) -> list[str]:
+    """Return those of the `fallbacks` whose providers all do not work now."""
+    return [name for name in fallbacks if all(conditions[provider.name].failures for provider in channels[name])]
+
+
+def take(session: Session, away: Collection[str], fallbacks: Collection[str]) -> int:
+    """Find urgent news that has waited for a day on one of the channels in `away`, and send it on the next channel.
+    Return how many messages there are. News for which no other channel works stays where it is."""
+    working = [channel for channel in fallbacks if channel not in away]
+    values = {"away": list(away), "working": working, "urgent": events_of([ACTION]), "most": MOST}
+    traits = {
+        "extra": list(EXTRA_CHANNELS),
+        "by_hand": list(BY_HAND),
+        "by_letter": URGENT_LETTERS,
+        "outage": LONG_OUTAGE,
+    }
+    late = session.execute(_GIVE_UP, values | traits).scalars().all()
+    if late:
+        fall_back(session, late, away)
+    return len(late)

@@ -1,0 +1,380 @@
+"""Finds the text and the address of each delivery. Both are looked up when it is sent, and never stored here.
+
+There are several kinds of deliveries, such as news of an event, one-time codes and security notices. They differ only
+in where the text and the address come from, and in how long we try to send them.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Collection, Mapping, Set
+from dataclasses import asdict, dataclass, replace
+from typing import Protocol
+
+from contracts import security
+from services.notify.account_rendering import (
+    render_code,
+    render_request,
+    render_security_mail,
+    render_short_code,
+    render_short_security,
+    render_taken,
+)
+from services.notify.channels.base import Desk, Message, NobodyThere, Refused
+from services.notify.custom_templates.cache import LiveTexts
+from services.notify.custom_templates.store import Text as OwnText
+from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER
+from services.notify.directory_client import Contact
+from services.notify.domain import CHANNELS, LETTER, SMS, Form
+from services.notify.escalation_rendering import render_work
+from services.notify.locales import DEFAULT_LOCALE
+from services.notify.otp_client import Asked, Code, Taken
+from services.notify.preferences.topics import ASKING, DIGESTS, GATHERED, WORK_DIGEST, is_by_letter, is_still_true
+from services.notify.rating_invitations import INVITATIONS
+from services.notify.rendering import (
+    CODE,
+    NOTICE,
+    RECOVERY,
+    REQUEST,
+    TAKEN,
+    ItemNames,
+    Standing,
+    Topic,
+    how_to_rate,
+    known_locale,
+    render_as,
+    with_choices,
+)
+from services.notify.security_notice_client import SecurityNotice
+from services.notify.sender.batching import Gathering
+from services.notify.sender.claims import Claim
+from services.notify.sender.night_hours import Night
+from services.notify.sender.quiet_hours import require_awake
+from services.notify.sender.staleness import is_still_for, is_still_with
+
+
+class NotWanted(Exception):
+    """Raised when a message is not needed any more: a code has expired, a notice was answered, or the applicant has
+    sent a correction."""
+
+
+class NoAddress(Exception):
+    """Raised when the recipient has no address on this channel."""
+
+
+@dataclass(frozen=True, slots=True)
+class Patience:
+    """How often we try to send a message. `pauses` are the seconds before the second and each further attempt. If
+    `ends` is true, the delivery is given up after the last of them. Otherwise, the last pause repeats until the message
+    is not needed any more."""
+
+    pauses: tuple[int, ...]
+    ends: bool
+
+    def after(self, attempts: int) -> int | None:
+        if self.ends and attempts > len(self.pauses):
+            return None
+        return self.pauses[min(attempts, len(self.pauses)) - 1]
+
+
+class Contents(Protocol):
+    """Finds the text and the address for one kind of delivery. `is_urgent` means that somebody is waiting for the
+    message, such as a one-time code."""
+
+    patience: Patience
+    is_urgent: bool
+
+    async def find(self, claim: Claim) -> Message:
+        """Return the message for a delivery. Raise `NotWanted`, `NoAddress`, `Refused`, `Quiet`, or `ApiUnavailable` if
+        there is none to send now."""
+
+    async def sent(self, claim: Claim) -> None:
+        """Do what is needed after the message was sent. The sender calls this."""
+
+
+class Contacts(Protocol):
+    def contacts(self, subjects: Collection[str]) -> Mapping[str, Contact]: ...
+
+    def standings(self, numbers: Collection[str]) -> Mapping[str, Standing]: ...
+
+    def item_names(self, item: str) -> ItemNames: ...
+
+
+@dataclass(frozen=True, slots=True)
+class Piece:
+    """What is known about one event when a message about it is written. `own` is the text that operators have published
+    for it, or None."""
+
+    topic: Topic
+    names: ItemNames
+    own: OwnText | None
+
+
+def _address_of_case(standing: Standing | None, channel: str) -> str:
+    """Return the address on this channel that belongs to the case, in the form of `Contact.address_of`."""
+    if standing is None:
+        return ""
+    return {SMS: standing.phone, LETTER: "yes" if standing.has_postal_address else ""}.get(channel, "")
+
+
+class News:
+    """Finds the text and the address for news of events, which is sent to people with an account.
+
+    The event says what has happened. What the person has to do, until when and where, is read from the API when the
+    message is sent.
+    """
+
+    # ten more attempts within a day
+    patience = Patience((5, 30, 120, 600, 1800, 3600, 7200, 14400, 28800, 28800), ends=True)
+    is_urgent = False
+
+    def __init__(
+        self, directory: Contacts, base_url: str, texts: LiveTexts | None = None, night: Night | None = None
+    ) -> None:
+        self._contacts = Gathering(directory.contacts)
+        self._standings = Gathering(directory.standings)
+        # asked for separately, because another service answers for messages, and news of cases must not wait for it
+        self._messages = Gathering(directory.standings)
+        self._names = Gathering(lambda items: {item: directory.item_names(item) for item in items})
+        self._base_url = base_url
+        self._texts = texts
+        self._night = night
+
+    async def find(self, claim: Claim) -> Message:
+        if claim.is_over:
+            raise NotWanted
+        # a request does not wait for the morning without an address, so that an officer is asked to call at once
+        if claim.event not in ASKING:
+            require_awake(claim, self._night)
+        # asked for before the rest, because each of them waits for another service
+        asked = self._contacts.ask(claim.recipient)
+        pieces = await self._pieces(claim)
+        contact = await asked
+        channel = CHANNELS[claim.way.channel]
+        address = contact.address_of(channel) if contact else ""
+        if contact and not address and not contact.has_address and is_by_letter(claim.event):
+            (piece,) = pieces
+            address = _address_of_case(piece.topic.standing, channel.name)
+            pieces = [replace(piece, topic=replace(piece.topic, is_without_sign_in=True))]
+        if contact is None or not address:
+            raise NobodyThere("nobody") if channel.is_extra else NoAddress
+        require_awake(claim, self._night)
+        pieces = [piece for piece in pieces if is_still_for(piece.topic, contact)]
+        if not pieces:
+            raise NotWanted
+        locale = known_locale(claim.locale, contact.locale)
+        message = self._compose(claim, address, locale, contact.name, pieces)
+        if claim.token is None:
+            return message
+        text = with_choices(message.text, locale, self._base_url)
+        return replace(message, text=text, unsubscribe=f"{self._base_url}/unsubscribe/{claim.token}")
+
+    async def _pieces(self, claim: Claim) -> list[Piece]:
+        """Return what is known about the event of a delivery, or about each event that a digest lists. Events that are
+        not true any more are left out. Raise `NotWanted` if none is left."""
+        if claim.event not in DIGESTS:
+            return [await self._piece(claim)]
+        claims = [replace(claim, **asdict(each)) for each in claim.listed]
+        found = await asyncio.gather(*map(self._piece_if_true, claims))
+        pieces = [piece for piece in found if piece is not None]
+        if not pieces:
+            raise NotWanted
+        return pieces
+
+    async def _piece_if_true(self, claim: Claim) -> Piece | None:
+        try:
+            return await self._piece(claim)
+        except NotWanted:
+            return None
+
+    async def _piece(self, claim: Claim) -> Piece:
+        asked = self._names.ask(claim.item) if claim.item else None
+        topic, own = await self._topic(claim), await self._text(claim)
+        return Piece(topic, self._known_names(await asked if asked else None), own)
+
+    def _compose(self, claim: Claim, address: str, locale: str, name: str, pieces: list[Piece]) -> Message:
+        channel = CHANNELS[claim.way.channel]
+        if claim.event == WORK_DIGEST:
+            entries = [(piece.topic, piece.names) for piece in pieces]
+            text = render_work(entries, locale, self._base_url, name, channel.form)
+            return Message(claim.id, address, locale, text, claim.created_at, claim.event)
+        (piece,) = pieces
+        topic, own, standing = piece.topic, piece.own, piece.topic.standing
+        said, approved = (own.texts[locale], own.approved.get(locale, {})) if own else (None, {})
+        is_whole = own is not None and own.channel == channel.name
+        text = render_as(channel.form, topic, locale, piece.names, self._base_url, name, said, is_whole)
+        version = own.version if own else None
+        values = (claim.number,) if claim.number and channel.has_number else ()
+        desk = Desk(standing.department, tuple(standing.halls)) if standing and standing.department else None
+        about = (text, claim.created_at, claim.event, values, approved, version)
+        may_reply = channel.name == SMS and claim.event in INVITATIONS and not is_whole
+        last = standing.answer_by if standing and claim.event in ASKING else None
+        return Message(
+            claim.id,
+            address,
+            locale,
+            *about,
+            desk=desk,
+            how_to_reply=how_to_rate(locale) if may_reply else "",
+            day=last,
+        )
+
+    def _known_names(self, found: ItemNames | None) -> ItemNames:
+        return found or {}
+
+    async def _topic(self, claim: Claim) -> Topic:
+        topic = Topic(claim.event, claim.number, claim.item, claim.department)
+        standing = None
+        if claim.number and topic.is_of_case:
+            standing = await self._standings.get(claim.number)
+        elif claim.number and claim.event in GATHERED:
+            standing = await self._messages.get(claim.number)
+        if standing is not None and not is_still_true(claim.event, standing.status, standing.decision):
+            raise NotWanted
+        topic = replace(topic, standing=standing)
+        if not is_still_with(topic, claim.recipient):
+            raise NotWanted
+        return topic
+
+    async def _text(self, claim: Claim) -> OwnText | None:
+        """Return the text that operators have published for this event and channel, or None if the text of this release
+        is used."""
+        if self._texts is None:
+            return None
+        if not self._texts.is_fresh():
+            await asyncio.to_thread(self._texts.refresh)
+        return self._texts.of(claim.event, claim.way.channel)
+
+    async def sent(self, claim: Claim) -> None:
+        """Do nothing, because news needs no further step after it was sent."""
+
+
+class Trials(News):
+    """Finds the text and the address for test messages. Operators send these to themselves before they publish a
+    text."""
+
+    patience = Patience((5, 30), ends=True)
+
+    async def _topic(self, claim: Claim) -> Topic:
+        """Return the case that a test message is about: the one that the operator has named, whatever its status, or an
+        invented one."""
+        standing = await self._standings.get(claim.number) if claim.number else None
+        return Topic(claim.event, claim.number or EXAMPLE_NUMBER, claim.item or "-", "-", standing or EXAMPLE)
+
+    def _known_names(self, found: ItemNames | None) -> ItemNames:
+        return found or EXAMPLE_NAMES
+
+    async def _text(self, claim: Claim) -> OwnText | None:
+        if self._texts is None or claim.text_version is None:
+            return None
+        return await asyncio.to_thread(self._texts.version, claim.event, claim.text_version)
+
+
+class ForStaff(News):
+    """Finds the text and the address for messages to the group chat of a department's staff. `robots` has the address
+    of each department's robot, which writes into the chat."""
+
+    patience = Patience((5, 60, 600, 3600), ends=True)
+
+    def __init__(
+        self, robots: Mapping[str, str], directory: Contacts, base_url: str, night: Night | None = None
+    ) -> None:
+        super().__init__(directory, base_url, night=night)
+        self._robots = robots
+
+    async def find(self, claim: Claim) -> Message:
+        address = self._robots.get(claim.recipient)
+        if address is None:
+            raise NotWanted
+        require_awake(claim, self._night)
+        entries = [(piece.topic, piece.names) for piece in await self._pieces(claim)]
+        if claim.event == WORK_DIGEST:
+            text = render_work(entries, DEFAULT_LOCALE, self._base_url, "", Form.CHAT)
+        else:
+            ((topic, names),) = entries
+            text = render_as(Form.CHAT, topic, DEFAULT_LOCALE, names, self._base_url, "")
+        return Message(claim.id, address, DEFAULT_LOCALE, text, claim.created_at, claim.event)
+
+    async def _topic(self, claim: Claim) -> Topic:
+        return await super()._topic(replace(claim, department=claim.recipient))
+
+
+class CodeSource(Protocol):
+    def find(self, challenges: Set[str]) -> Mapping[str, Code | Taken | Asked]: ...
+
+    def confirm_sent(self, challenges: Collection[str]) -> None: ...
+
+
+class Codes:
+    """Finds the code and the address for one-time codes. In these deliveries, `recipient` is the id of the sign-in
+    challenge that the code belongs to, and not a person."""
+
+    patience = Patience((1, 2, 5, 10, 20, 40, 60), ends=False)
+    is_urgent = True
+
+    def __init__(self, source: CodeSource, base_url: str) -> None:
+        self._base_url = base_url
+
+        def confirm(challenges: Collection[str]) -> dict[str, None]:
+            source.confirm_sent(challenges)
+            return {}
+
+        self._codes = Gathering(source.find)
+        self._confirming = Gathering(confirm)
+
+    async def find(self, claim: Claim) -> Message:
+        code = await self._codes.get(claim.recipient)
+        if code is None:
+            raise NotWanted
+        if isinstance(code, Taken):
+            text = render_taken(code.locale, is_short=claim.way.channel == SMS)
+            return Message(claim.id, code.address, code.locale, text, claim.created_at, TAKEN)
+        if isinstance(code, Asked):
+            text = render_request(code.locale, self._base_url)
+            return Message(claim.id, code.address, code.locale, text, claim.created_at, REQUEST)
+        write = render_short_code if claim.way.channel == SMS else render_code
+        text = write(code.locale, code.code, code.minutes)
+        values = (code.code, str(code.minutes))
+        return Message(claim.id, code.address, code.locale, text, claim.created_at, CODE, values)
+
+    async def is_waiting_for(self, address: str, challenges: Collection[str]) -> bool:
+        """Whether the code of one of these challenges is still to be sent to this address."""
+        codes = await asyncio.gather(*map(self._codes.get, challenges))
+        return any(code is not None and code.address == address for code in codes)
+
+    async def sent(self, claim: Claim) -> None:
+        await self._confirming.get(claim.recipient)
+
+
+class NoticeSource(Protocol):
+    def find(self, recipients: Collection[str]) -> Mapping[str, SecurityNotice]: ...
+
+
+class Notices:
+    """Finds the text and the address for security notices. In these deliveries, `recipient` is the id of the notice,
+    and not a person. `sources` has an object for each channel that reads the notices."""
+
+    patience = Patience((2, 10, 40, 120, 600, 1800, 3600), ends=False)
+    is_urgent = False
+
+    def __init__(self, sources: Mapping[str, NoticeSource], base_url: str) -> None:
+        self._notices = {channel: Gathering(source.find) for channel, source in sources.items()}
+        self._base_url = base_url
+
+    async def find(self, claim: Claim) -> Message:
+        notice = await self._notices[claim.way.channel].get(claim.recipient)
+        if notice is None:
+            raise NotWanted
+        if claim.way.channel != SMS:
+            text = render_security_mail(notice.locale, notice.change, notice.code, self._base_url, notice.name)
+        elif notice.code is not None:
+            text = render_short_security(notice.locale, notice.change, notice.code, self._base_url)
+        else:
+            # the approved text of a text message contains a code
+            raise Refused("NothingToSay")
+        template = RECOVERY if notice.change == security.RECOVERY_LINK else NOTICE
+        values = tuple((notice.code or "").split("-"))
+        return Message(claim.id, notice.address, notice.locale, text, claim.created_at, template, values)
+
+    async def sent(self, claim: Claim) -> None:
+        """Do nothing. One-time codes are deleted once they are sent, but a notice stays valid."""

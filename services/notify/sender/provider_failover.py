@@ -1,0 +1,163 @@
+"""Chooses the provider for each message: the first one of the channel that takes it."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from chassis.observability import dependency_health
+from services.notify.channels.base import (
+    AccountRefused,
+    Away,
+    Deferred,
+    Interrupted,
+    Message,
+    NotSent,
+    Provider,
+    Refused,
+    TextRefused,
+    Unanswered,
+)
+from services.notify.domain import MAIL
+from services.notify.sender.circuit_breaker import Condition
+from services.notify.sender.rejected_templates import RefusedTexts, SaidBy
+
+MOST_INTERRUPTED = 5
+"""How many messages in a row may be interrupted before we assume that the provider does not work."""
+
+MOST_REFUSED = 5
+"""How many people in a row may be refused by a mail server before we assume that the cause is ours. Many servers say
+`550` to everybody while our address, our domain or their own list of users is wrong."""
+
+
+class RefusesAll(Deferred):
+    """Raised in place of a refusal while a mail server refuses everybody, so that the message is tried again later."""
+
+
+class Resting(Away):
+    """Raised when a message was not given to a provider, because the provider did not work a moment ago."""
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """Says what became of a message that was offered to providers: either `provider` has taken it and has given it the
+    id `reference`, or `error` says why none has. If all three are None, there was no time left.
+
+    `away` has the providers that did not work, each with the seconds for which it has asked to get no messages.
+    """
+
+    provider: str | None = None
+    reference: str | None = None
+    error: NotSent | None = None
+    away: Mapping[str, float] = field(default_factory=dict)
+
+
+class Route:
+    """Gives each message to a provider. `channels` has the providers of each channel, the preferred one first. The
+    sender keeps `conditions` up to date."""
+
+    def __init__(self, channels: Mapping[str, Sequence[Provider]]) -> None:
+        everyone = [provider for each in channels.values() for provider in each]
+        self._channels = channels
+        self.conditions = {provider.name: Condition() for provider in everyone}
+        # codes have places of their own, so that they do not wait for other messages
+        self._places = {
+            (provider.name, is_urgent): asyncio.Semaphore(provider.most)
+            for provider in everyone
+            for is_urgent in (True, False)
+        }
+        self.texts = RefusedTexts()
+        self._probing: set[str] = set()
+        self._interrupted: Counter[str] = Counter()
+        self._refused: defaultdict[str, set[str]] = defaultdict(set)
+        """The addresses that each mail server has refused since it last took a mail."""
+
+    async def send(self, channel: str, message: Message, is_urgent: bool, start_by: float) -> Passage:
+        """Offer a message to the providers of a channel until one takes it. No attempt begins after `start_by` (on the
+        monotonic clock), because another process may then have claimed the message."""
+        away: dict[str, float] = {}
+        errors: list[NotSent] = []
+        for provider in self._channels[channel]:
+            async with self._places[provider.name, is_urgent]:
+                if time.monotonic() > start_by:
+                    return Passage(away=away)
+                try:
+                    return Passage(provider.name, await self._try(provider, message), away=away)
+                except NotSent as refusal:
+                    error = self._unless_all_refused(channel, provider.name, message, refusal)
+                    if self._shows_outage(provider.name, error):
+                        away[provider.name] = error.seconds or 0.0
+                        if isinstance(error, AccountRefused):
+                            # the message is not the cause, so it waits until the account works again
+                            error = Away(error.reason)
+                    errors.append(error)
+                    # after a code without an answer the next provider is tried, because people would rather get a code
+                    # twice than wait
+                    if isinstance(error, Deferred | Interrupted) and not (is_urgent and isinstance(error, Unanswered)):
+                        break
+        return Passage(error=_verdict(errors), away=away)
+
+    async def _try(self, provider: Provider, message: Message) -> str | None:
+        condition = self.conditions[provider.name]
+        # after a rest one message tries the provider, and the others take the next one
+        if condition.is_resting or (condition.failures and provider.name in self._probing):
+            raise Resting("resting")
+        said = SaidBy.of(provider, message)
+        self.texts.require_taken(said)
+        self._probing.add(provider.name)
+        try:
+            with dependency_health.timed(dependency_health.provider(provider.name), (Away, Interrupted)):
+                reference = await provider.send(message)
+        except NotSent as error:
+            raise self.texts.judge(said, message, error) from error
+        finally:
+            self._probing.discard(provider.name)
+        dependency_health.works(dependency_health.provider(provider.name))
+        self.texts.take(said)
+        self._interrupted[provider.name] = 0
+        self._refused.pop(provider.name, None)
+        return reference
+
+    def _unless_all_refused(self, channel: str, name: str, message: Message, error: NotSent) -> NotSent:
+        if channel != MAIL or not isinstance(error, Refused):
+            return error
+        refused = self._refused[name]
+        refused.add(message.address)
+        return RefusesAll(error.reason) if len(refused) >= MOST_REFUSED or self.conditions[name].failures else error
+
+    def _shows_outage(self, name: str, error: NotSent) -> bool:
+        """Whether an error shows that a provider does not work, so that it gets no messages for a while. A single
+        interrupted message does not show it, because the message may be the cause. Several in a row do."""
+        if isinstance(error, Interrupted):
+            self._interrupted[name] = (self._interrupted[name] + 1) % MOST_INTERRUPTED
+            is_known = isinstance(error, AccountRefused) and self.conditions[name].failures > 0
+            is_away = self._interrupted[name] == 0 or is_known
+        else:
+            is_away = isinstance(error, Away | RefusesAll) and not isinstance(error, Resting)
+        if is_away:
+            dependency_health.fails(dependency_health.provider(name), error.reason)
+            # changed at once, so that the other messages of this process do not try this provider, too
+            condition = self.conditions[name]
+            self.conditions[name] = replace(condition, failures=condition.failures + 1, rests_for=1.0)
+        return is_away
+
+
+def _verdict(errors: Sequence[NotSent]) -> NotSent:
+    """Return the one error that stands for the errors of all providers that were tried. A message counts as refused
+    only if all of them refuse it, because each has its own limits for a phone number, its own black list and its own
+    templates."""
+    if not errors:
+        return Refused("NotConfigured")
+    if silent := next((error for error in errors if isinstance(error, Unanswered)), None):
+        return silent
+    if isinstance(errors[-1], Deferred | Interrupted):
+        return errors[-1]
+    text = next((error for error in errors if isinstance(error, TextRefused)), None)
+    refusal = text or next((error for error in errors if isinstance(error, Refused)), None)
+    if refusal is not None and any(isinstance(error, Away) for error in errors):
+        return Deferred(refusal.reason)
+    # the error about a text comes first, because an operator can correct the text
+    return text or errors[-1]

@@ -1,0 +1,133 @@
+"""Decides what happens after an attempt to send a message: it counts as sent, is tried again, or is given up."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from chassis.util import clock
+from services.notify.channels.base import Away, NotSent, Refused, TextRefused, Unanswered, Underway
+from services.notify.deliveries import FAILED, NEWS, OF_ACCOUNTS, PENDING, SENT, TEXT_REFUSED, TEXT_SECONDS
+from services.notify.domain import EXTRA_CHANNELS
+from services.notify.letters.domain import PRINTING
+from services.notify.sender.claims import Claim, Outcome
+from services.notify.sender.content_lookup import Patience
+from services.notify.sender.provider_failover import Passage
+
+EXPIRED = "expired"
+"""The error that is saved for a message that nobody needs any more. It does not count as a failure."""
+
+NO_ADDRESS = "no-address"
+"""The error that is saved for a message to somebody without an address on this channel. It does not count as a failure:
+many people have only a phone, and some have nothing. They get the message on the next channel, or at the counter."""
+
+PAUSE_SECONDS = 60.0
+"""The pause after the first attempt that a provider has not answered. Each further pause is ten times as long."""
+
+BEHIND_CODE_SECONDS = 5.0
+
+MOST_UNANSWERED = 3
+"""How many attempts may end without an answer of the provider. After that, the message is given up."""
+
+_WORDS = {
+    "NotWanted": EXPIRED,
+    "NoAddress": NO_ADDRESS,
+    "Refused": "refused",
+    "Unreachable": "refused",
+    "TextRefused": TEXT_REFUSED,
+    "Deferred": "deferred",
+    "Underway": "underway",
+    "Interrupted": "interrupted",
+    "Unexplained": "interrupted",
+    "Unanswered": "unanswered",
+    "ByHand": PRINTING,
+}
+
+
+def outcome_of(claim: Claim, passage: Passage, version: int | None, patience: Patience, has_fallbacks: bool) -> Outcome:
+    if passage.provider:
+        return Outcome(SENT, None, None, passage.provider, passage.reference, version, clock.now())
+    error = passage.error
+    if isinstance(error, Underway):
+        soon = clock.now() + timedelta(seconds=error.seconds or 0.0)
+        return Outcome(PENDING, soon, code_of(error), reference=error.reference)
+    if error is None or isinstance(error, Away):
+        return Outcome(PENDING, error=code_of(error) if error else None)
+    if isinstance(error, Refused):
+        return Outcome(FAILED, error=code_of(error))
+    if isinstance(error, Unanswered):
+        return _after_silence(claim, error)
+    if isinstance(error, TextRefused):
+        # a digest waits for its text, because it is one email and its news would be many messages
+        if has_fallbacks and may_go_otherwise(claim) and claim.way.kind == NEWS:
+            return Outcome(FAILED, error=code_of(error))
+        return again(claim, code_of(error), patience, _until_text_is_tried(claim, patience))
+    return again(claim, code_of(error), patience, error.seconds)
+
+
+def again(claim: Claim, error: str, patience: Patience, seconds: float | None = None) -> Outcome:
+    """Return the outcome of an attempt that failed for a reason that may pass. There is another attempt after a pause,
+    unless this was the last one."""
+    pause = seconds or patience.after(claim.attempts)
+    if pause is None:
+        return Outcome(FAILED, error=error)
+    return Outcome(PENDING, clock.now() + timedelta(seconds=pause), error)
+
+
+def behind_code() -> Outcome:
+    """Return the outcome for a text message that lets a one-time code to the same phone go first. Providers take few
+    messages for one number, by default one in 30 seconds. This does not count as an attempt."""
+    return Outcome(PENDING, clock.now() + timedelta(seconds=BEHIND_CODE_SECONDS), "deferred code")
+
+
+def _after_silence(claim: Claim, error: Unanswered) -> Outcome:
+    if claim.unanswered + 1 >= MOST_UNANSWERED:
+        return Outcome(FAILED, error=code_of(error))
+    pause = timedelta(seconds=PAUSE_SECONDS * 10**claim.unanswered)
+    return Outcome(PENDING, clock.now() + pause, code_of(error))
+
+
+def _until_text_is_tried(claim: Claim, patience: Patience) -> float | None:
+    """Return how many seconds a message waits before its refused text is tried again. News waits until an operator has
+    corrected the text. Other messages, such as one-time codes, cannot wait so long. Return None if there is no further
+    attempt."""
+    if claim.way.kind == NEWS:
+        return TEXT_SECONDS
+    pause = patience.after(claim.attempts)
+    return pause and min(pause, TEXT_SECONDS)
+
+
+def may_go_otherwise(claim: Claim) -> bool:
+    """Whether a message that could not be delivered may be sent on another channel. This is so only for news and for
+    digests. It is not so for news on an extra channel, because it was also sent on the channels that people have
+    chosen."""
+    return claim.way.kind in OF_ACCOUNTS and claim.way.channel not in EXTRA_CHANNELS
+
+
+def is_given_up(outcome: Outcome) -> bool:
+    return outcome.status == FAILED and outcome.error != EXPIRED
+
+
+def waits_for_text(outcome: Outcome) -> bool:
+    """Whether a message waits until an operator corrects its text. Operators then see the text once in a list, and not
+    every message that has it."""
+    return (outcome.error or "").startswith(f"{TEXT_REFUSED} ")
+
+
+def code_of(error: Exception) -> str:
+    """Return an error in the form in which it is stored, for example `refused 550`. Operators see it, and
+    `services.notify.delivery_tracking` reads it."""
+    return f"{_WORDS.get(type(error).__name__, 'away')} {error.reason if isinstance(error, NotSent) else ''}".strip()
+
+
+TEXT_WAITS = "text-refused"
+
+
+def word_of(outcome: Outcome) -> str:
+    """Return the label for an outcome in the metric that counts attempts."""
+    if waits_for_text(outcome):
+        return TEXT_WAITS
+    if outcome.error == NO_ADDRESS:
+        return NO_ADDRESS
+    if outcome.status != PENDING:
+        return EXPIRED if outcome.error == EXPIRED else outcome.status
+    return "deferred" if outcome.next_attempt_at else "postponed"

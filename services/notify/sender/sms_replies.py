@@ -1,0 +1,52 @@
+"""Tells the gateway what people reply to a text message. This is for providers that report replies over a connection
+of their own."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from typing import Any, Final
+
+import httpx2
+
+from chassis.util import clock
+from services.notify.api_client import Api
+
+log = logging.getLogger(__name__)
+
+LONGEST: Final = 20
+"""How many characters a reply may have. Longer ones are ignored: a rating is one digit, and nobody should read anything
+else."""
+PAUSES: Final = (5.0, 60.0, 600.0)
+"""The pauses in seconds between attempts to tell the gateway about a reply."""
+
+
+class Replies:
+    """Passes people's replies on to the gateway. The provider gets its answer before that. So if the process dies in
+    between, the reply is lost."""
+
+    def __init__(self, api: Api, provider: str) -> None:
+        self._api = api
+        self._provider = provider
+        self._under_way: set[asyncio.Task[None]] = set()
+
+    def take(self, number: str, text: str) -> None:
+        if len(text) <= LONGEST:
+            said = {"provider": self._provider, "phone": number, "text": text, "at": clock.now().isoformat()}
+            task = asyncio.create_task(self._pass_on(said))
+            self._under_way.add(task)
+            task.add_done_callback(self._under_way.discard)
+
+    async def _pass_on(self, said: dict[str, Any]) -> None:
+        for pause in (*PAUSES, None):
+            try:
+                answer = await asyncio.to_thread(self._api.post, "/api/v1/contacts/replies", said)
+                answer.raise_for_status()
+            except httpx2.HTTPError as error:
+                log.warning(
+                    "somebody's reply to a message could not be passed on to the gateway: %s", type(error).__name__
+                )
+                if pause is not None:
+                    await asyncio.sleep(pause)
+            else:
+                return

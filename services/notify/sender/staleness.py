@@ -1,0 +1,54 @@
+"""Checks whether a message still concerns its recipient, because it may have waited."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Final
+
+from chassis.util import clock
+from services.notify.deliveries import NEWS
+from services.notify.directory_client import Contact
+from services.notify.domain import EXTRA_CHANNELS
+from services.notify.preferences.topics import GATHERED, OF_NOBODY, STEP_DUE
+from services.notify.rendering import Topic
+from services.notify.sender.claims import Claim
+from services.notify.sender.quiet_hours import STAFF
+
+_OF_THE_OFFICER = ("work.escalated", "work.escalating")
+
+NOTICE_AGE: Final = timedelta(days=1)
+"""How old news may be that is sent on an extra channel, or to a group chat."""
+
+
+def is_too_late(claim: Claim, now: datetime | None = None) -> bool:
+    """Whether a message is too old to be sent, and only repeats what other channels have told already. When a provider
+    works again after a month, nobody needs the notices of that month."""
+    is_addition = claim.way.kind == STAFF or (claim.way.kind == NEWS and claim.way.channel in EXTRA_CHANNELS)
+    return is_addition and (now or clock.now()) - (claim.happened_at or claim.created_at) > NOTICE_AGE
+
+
+def is_still_with(topic: Topic, recipient: str) -> bool:
+    """Whether a case is still with the staff who are told about it. For a text to one officer, this is the officer
+    `recipient`. For other texts, it is the department. A step of the applicant must still be theirs to confirm."""
+    standing = topic.standing
+    if topic.event == STEP_DUE:
+        return standing is None or standing.step != {}
+    # during an upgrade, an older API may not say who has the case
+    if topic.event not in GATHERED or standing is None or standing.handled_by is None:
+        return True
+    if topic.event in _OF_THE_OFFICER:
+        return standing.assignee == recipient
+    if topic.event == OF_NOBODY and standing.assignee is not None:
+        return False
+    # operators look after cases wherever they are
+    return topic.event.endswith("-further") or standing.handled_by == topic.department
+
+
+def is_still_for(topic: Topic, contact: Contact) -> bool:
+    """Whether the recipient still has the role and the department for which this message is meant."""
+    if topic.event not in GATHERED or contact.roles is None:
+        return True
+    if topic.is_for_operators:
+        return "operator" in contact.roles
+    # supervisors are officers, too
+    return "officer" in contact.roles and topic.department in (None, contact.department)

@@ -1,0 +1,117 @@
+"""Keeps the texts of messages as people got them, even if a later release or an operator changes a text.
+
+Each text is stored once, and a message in the inbox names its version. The version is a hash of the text. Each process
+stores the texts that come with its release, so nothing else has to be done when one of them changes.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from contracts import security
+from services.notify.account_rendering import render_security
+from services.notify.locales import LOCALES
+from services.notify.rendering import events, shipped
+
+Said = Mapping[str, Mapping[str, str]]
+"""The subject and the body of a message in each language."""
+
+BEFORE: Final = "before"
+"""The version that messages from older releases have, which did not store their texts."""
+
+_OTHER: Final = "other"
+"""The name of the general text about a security change. It is used for changes that this release does not know, because
+they come from a newer version of `identity`."""
+
+
+@dataclass(frozen=True, slots=True)
+class Wording:
+    version: str
+    said: Said
+
+
+_KEEP = text(
+    """
+    INSERT INTO wordings (about, version, texts)
+    SELECT about, version, CAST(said AS jsonb)
+    FROM unnest(CAST(:about AS text[]), CAST(:versions AS text[]), CAST(:said AS text[]))
+        AS shipped (about, version, said)
+    ORDER BY about, version ON CONFLICT DO NOTHING
+    """
+)
+_FIND = text(
+    """
+    SELECT wanted.about, wanted.version, wanted.own, COALESCE(written.texts, kept.texts) AS said
+    FROM unnest(CAST(:about AS text[]), CAST(:versions AS text[]), CAST(:own AS int[])) AS wanted (about, version, own)
+    LEFT JOIN message_texts AS written ON written.event = wanted.about AND written.version = wanted.own
+    LEFT JOIN wordings AS kept ON kept.about = wanted.about AND kept.version = wanted.version
+    """
+)
+
+
+def about(event: str, change: str | None = None) -> str:
+    """Return the key under which the text of a message is stored. This is the type of the event, or the kind of change
+    for security notices, because all of these have the same event type."""
+    if change is None:
+        return event
+    return f"security {change if change in security.CHANGES else _OTHER}"
+
+
+@cache
+def in_use() -> Mapping[str, Wording]:
+    """Return the texts that come with this release, each with its version."""
+    said: dict[str, Said] = {event: {locale: shipped(event, locale) for locale in LOCALES} for event in events()}
+    for change in (*security.CHANGES, _OTHER):
+        texts = {locale: render_security(locale, change) for locale in LOCALES}
+        said[about("", change)] = {
+            locale: {"subject": each.subject, "body": each.body} for locale, each in texts.items()
+        }
+    return {subject: Wording(version_of(texts), texts) for subject, texts in said.items()}
+
+
+def version_in_use(event: str, change: str | None = None) -> str | None:
+    """Return the version of the text that comes with this release, or None if there is no text about the event."""
+    wording = in_use().get(about(event, change))
+    return wording.version if wording else None
+
+
+def keep(session: Session) -> None:
+    """Store the texts that come with this release, so that later releases can still show them."""
+    known = in_use()
+    values = {
+        "about": list(known),
+        "versions": [wording.version for wording in known.values()],
+        "said": [_written(wording.said) for wording in known.values()],
+    }
+    session.execute(_KEEP, values)
+
+
+def find(session: Session, messages: Sequence[Any]) -> list[Said | None]:
+    """Return the text of each message as its recipient got it, or None if there is none. The database is read only for
+    texts that did not come with this release."""
+    wanted = [(about(row.event, row.change), row.wording or BEFORE, row.text_version) for row in messages]
+    shipped_now = {(subject, wording.version, None): wording.said for subject, wording in in_use().items()}
+    found: dict[tuple[str, str, int | None], Said] = {}
+    if former := dict.fromkeys(each for each in wanted if each not in shipped_now):
+        subjects, versions, own = zip(*former, strict=True)
+        values = {"about": list(subjects), "versions": list(versions), "own": list(own)}
+        found = {(row.about, row.version, row.own): row.said for row in session.execute(_FIND, values) if row.said}
+    # a wording is missing only if the process of its release could never store it
+    today = {subject: wording.said for subject, wording in in_use().items()}
+    return [shipped_now.get(each) or found.get(each) or today.get(each[0]) for each in wanted]
+
+
+def version_of(said: Said) -> str:
+    return hashlib.sha256(_written(said).encode()).hexdigest()[:12]
+
+
+def _written(said: Said) -> str:
+    return json.dumps(said, ensure_ascii=False, sort_keys=True)

@@ -1,0 +1,84 @@
+"""Saves anonymous ratings. Their authors can change them for a day, and nobody else sees them until `detaching` removes
+the connection to the encounter, the time when the author was served.
+
+Nothing else is saved in the database. So an encounter that was rated anonymously looks as if it was not rated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from chassis.util import readable_codes
+from contracts.errors import CaseAlreadyRated, NotFound, RatingStands
+from services.rating.encounters import anonymous_store, burst_detection, pending_ratings, store
+from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of
+from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised
+from services.rating.encounters.domain import CHANGEABLE, Encounter
+from services.rating.encounters.pending_ratings import Waiting
+from services.rating.encounters.rating_content import Said, require_said
+from services.rating.encounters.views import anonymous_view
+from services.rating.pictures import commands as pictures
+from services.rating.transaction import Transaction
+
+
+def rate_anonymously(
+    tx: Transaction, encounter: Encounter, said: Said, rater: str | None, origin: Origin, pictures: tuple[str, ...]
+) -> dict[str, Any]:
+    """Save an anonymous rating of a service encounter. There can be only one. Return it with the code by which its
+    author finds the department's answer."""
+    case = encounter.case
+    if _is_rated(tx, encounter):
+        raise CaseAlreadyRated(case.number)
+    month = tx.today.replace(day=1)
+    rating = AnonymousRating(
+        anonymous_store.new_id(), said, case.department, case.region, month, case.item, encounter.hall
+    )
+    return save(tx, rating, origin, pictures, encounter=encounter.rating, rater=rater)
+
+
+def save(
+    tx: Transaction,
+    rating: AnonymousRating,
+    origin: Origin,
+    sent: tuple[str, ...],
+    *,
+    encounter: str | None = None,
+    rater: str | None = None,
+) -> dict[str, Any]:
+    """Save an anonymous rating of a service encounter or of a place. Return it with the code by which its author finds
+    the department's answer. This code cannot be read again later."""
+    code, opinion = readable_codes.new(), opinion_of(rating, tx.actor.channel)
+    found = find_pressure(tx, opinion, origin)
+    burst = burst_detection.kind_in(each.kind for each in found)
+    # an auditor looks at the whole burst, so its ratings need no marks of their own
+    signs = () if burst else tuple(found)
+    until = tx.now + CHANGEABLE
+    saved = Waiting(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)
+    pending_ratings.add(tx.session, saved)
+    if burst:
+        burst_detection.hold(tx.session, rating.id, burst)
+    pictures.keep(tx, replace(opinion, pictures=sent), None, None)
+    return anonymous_view(rating) | {"code": code, "held": burst_detection.WAITING if burst else None}
+
+
+def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, Any], rater: str) -> dict[str, Any]:
+    known = pending_ratings.lock_of_rater(tx, encounter.rating, rater)
+    if known is None:
+        number = encounter.case.number
+        raise RatingStands(number) if _is_rated(tx, encounter) else NotFound("rating", number)
+    said = require_said(given, encounter.contact, is_anonymous=True)
+    kept, sent = pictures.of_change(tx, known.rating.id, given.get("pictures"))
+    changed = replace(known.rating, said=said)
+    if changed != known.rating or kept != sent:
+        found = (*known.pressure, *find_raised(said.score, known.rating.said.score))
+        pending_ratings.change(tx.session, replace(known, rating=changed, pressure=found))
+        opinion = opinion_of(changed, known.channel)
+        pictures.keep(tx, replace(opinion, pictures=kept), replace(opinion, pictures=sent), None)
+    return anonymous_view(changed)
+
+
+def _is_rated(tx: Transaction, encounter: Encounter) -> bool:
+    """Return whether a service encounter was rated, anonymously or under a name."""
+    return pending_ratings.is_rated(tx, encounter.rating) or store.is_rated(tx.session, encounter)

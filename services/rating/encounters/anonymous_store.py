@@ -1,0 +1,134 @@
+"""Saves anonymous ratings in the form in which departments read them.
+
+In this form, nothing connects a rating to a person or to the time when they were served. A row has neither a case
+number nor a time. Its id is new and random, and many rows are written together in random order (`detaching`).
+"""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from dataclasses import asdict, dataclass
+from datetime import date
+from typing import Any, Final
+
+from sqlalchemy import Row, text
+
+from chassis.db.database import Session
+from chassis.util import readable_codes, request_context
+from services.rating.encounters.rating_content import Said
+from services.rating.rating_record import Opinion
+
+
+@dataclass(frozen=True, slots=True)
+class AnonymousRating:
+    """An anonymous rating as the department sees it.
+
+    The item and the hall are given only if enough people were served there to hide who has rated. A rating of a place
+    has no item.
+    """
+
+    id: str
+    said: Said
+    department: str
+    region: str
+    month: date
+    item: str | None = None
+    hall: str | None = None
+    place: str | None = None
+
+
+COLUMNS: Final = (
+    "id",
+    "score",
+    "comment",
+    "reasons",
+    "about",
+    "department",
+    "region",
+    "month",
+    "item",
+    "hall",
+    "place",
+)
+_LISTED: Final = ", ".join(COLUMNS)
+_ADD = text(
+    f"""
+    INSERT INTO anonymous_ratings ({_LISTED}, code_hash, is_detached)
+    VALUES ({", ".join(f":{name}" for name in COLUMNS)}, :code_hash, true)
+    """  # noqa: S608 - the names are our own
+)
+_OF_CODE = text(f"SELECT {_LISTED} FROM anonymous_ratings WHERE code_hash = :code_hash")  # noqa: S608
+_PLACE_NAMES = text("SELECT id, name FROM places WHERE id = ANY (CAST(:places AS text[]))")
+
+
+def new_id() -> str:
+    """Return a new random id for a rating. So the order of the ids does not show in which order people have rated."""
+    return secrets.token_hex(16)
+
+
+@contextmanager
+def apart_from_request() -> Iterator[None]:
+    """Give events and log entries that are written inside this `with` block new request ids.
+
+    The ids of the present request must not be used, because the gateway's log has them next to the number of the case.
+    """
+    correlation = request_context.correlation_id.set(secrets.token_hex(16))
+    trace = request_context.traceparent.set(request_context.next_traceparent(None))
+    try:
+        yield
+    finally:
+        request_context.traceparent.reset(trace)
+        request_context.correlation_id.reset(correlation)
+
+
+def add(session: Session, rating: AnonymousRating, code_hash: str) -> None:
+    """Save an anonymous rating. Its author later finds the department's answer with a code, of which only the hash is
+    saved."""
+    session.execute(_ADD, values_of(rating) | {"code_hash": code_hash})
+
+
+def find(session: Session, code_hash: str) -> AnonymousRating | None:
+    row = session.execute(_OF_CODE, {"code_hash": code_hash}).one_or_none()
+    return None if row is None else rating_of(row)
+
+
+def list_place_names(session: Session, places: Collection[str]) -> dict[str, dict[str, str]]:
+    """Return the names of places in each language, by the ids of the places."""
+    return {row.id: row.name for row in session.execute(_PLACE_NAMES, {"places": list(places)})}
+
+
+def opinion_of(rating: AnonymousRating, channel: str) -> Opinion:
+    return Opinion(
+        id=rating.id,
+        score=rating.said.score,
+        department=rating.department,
+        region=rating.region,
+        month=rating.month,
+        channel=channel,
+        is_anonymous=True,
+        item=rating.item,
+        hall=rating.hall,
+        reasons=rating.said.reasons,
+        comment=rating.said.comment,
+        about=rating.said.about,
+        place=rating.place,
+    )
+
+
+def hash_of(code: str) -> str:
+    return hashlib.sha256(readable_codes.read(code).encode()).hexdigest()
+
+
+def values_of(rating: AnonymousRating) -> dict[str, Any]:
+    """Return a rating as values for the columns `COLUMNS` of a table."""
+    said = asdict(rating.said) | {"reasons": list(rating.said.reasons)}
+    return {name: getattr(rating, name) for name in AnonymousRating.__slots__ if name != "said"} | said
+
+
+def rating_of(row: Row[Any]) -> AnonymousRating:
+    """Return the rating that is saved in a row with the columns `COLUMNS`."""
+    said = Said(row.score, row.comment, tuple(row.reasons), row.about)
+    return AnonymousRating(row.id, said, row.department, row.region, row.month, row.item, row.hall, row.place)

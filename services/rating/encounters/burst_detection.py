@@ -1,0 +1,161 @@
+"""Bursts: unusually many ratings of a place, which one program may have sent. They count only after an auditor has
+looked at them.
+
+A place has no cases, so nobody knows who was there, and everybody who has the address of its poster can rate it. A
+browser gets a cookie with the form, and rates once a day. So the limits count what visitors do not do:
+
+- `WITHOUT_COOKIE`: ratings from browsers that have not kept this cookie.
+- `OF_ADDRESS`: ratings from one network address. A hall may have one address for all its visitors. So a queue of a
+  hundred people who leave at the same time is no burst.
+
+A rating within the limits counts like any other. One beyond them waits in its row in `waiting_ratings`, whose `burst`
+has the name of the limit. Nothing else is known about who has sent it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+from typing import Any, Final
+
+from sqlalchemy import Row, text
+
+from chassis.db.database import Session
+from chassis.db.rate_limits import Rule
+from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
+from services.rating.domain import SCORES, is_name
+from services.rating.encounters.domain import CHANGEABLE
+from services.rating.pictures.store import take_back
+from services.rating.tickets.views import time_view
+from services.rating.transaction import Transaction
+
+WITHOUT_COOKIE: Final = Rule("burst-without-cookie", 10, timedelta(hours=2))
+OF_ADDRESS: Final = Rule("burst-of-address", 100, timedelta(minutes=10))
+KINDS: Final = (WITHOUT_COOKIE.name, OF_ADDRESS.name)
+
+WAITING, REFUSED = "waiting", "refused"
+"""The states that the author sees for a rating that does not count yet, or never will."""
+
+KEPT: Final = timedelta(days=30)
+"""How long ratings that an auditor has refused are kept. Until then their authors can see the refusal with their
+codes."""
+_MOST_LISTED: Final = 100
+
+_HOLD = text("UPDATE waiting_ratings SET burst = :kind WHERE id = :id")
+_STATE = text("SELECT burst FROM waiting_ratings WHERE code_hash = :code_hash")
+_LIST = text(
+    f"""
+    SELECT place, burst AS kind, places.name, places.department, places.region, count(*) AS ratings,
+        count(comment) AS comments, count(DISTINCT comment) AS different, min(until) AS first, max(until) AS last,
+        {", ".join(f"count(*) FILTER (WHERE score = {score}) AS score_{score}" for score in SCORES)}
+    FROM waiting_ratings JOIN places ON places.id = place
+    WHERE burst = ANY (:kinds) GROUP BY place, burst, places.id ORDER BY first, place, burst LIMIT :most
+    """  # noqa: S608 - the numbers are our own
+)
+_COUNT = text("SELECT count(DISTINCT (place, burst)) FROM waiting_ratings WHERE burst = ANY (:kinds)")
+_LIST_CHECKS = text(
+    """
+    SELECT checked_at, kind, ratings, is_counted, places.name FROM burst_checks JOIN places ON places.id = place
+    ORDER BY checked_at DESC, burst_checks.id DESC LIMIT 20
+    """
+)
+_CHECK = text(
+    """
+    UPDATE waiting_ratings SET burst = :after WHERE id IN (
+        SELECT id FROM waiting_ratings WHERE place = :place AND burst = :kind
+        ORDER BY until, id LIMIT :ratings FOR UPDATE
+    )
+    """
+)
+_NOTE = text(
+    """
+    INSERT INTO burst_checks (checked_at, auditor, place, kind, ratings, is_counted)
+    VALUES (:now, :auditor, :place, :kind, :ratings, :is_counted)
+    """
+)
+_FORGET = text("DELETE FROM waiting_ratings WHERE burst = :refused AND until <= :before RETURNING id")
+
+
+def kind_in(signs: Iterable[str]) -> str | None:
+    """Return the kind of burst to which a rating belongs, by the names of the limits that it has reached. Return None
+    if it counts at once."""
+    return next((sign for sign in signs if sign in KINDS), None)
+
+
+def hold(session: Session, rating: str, kind: str) -> None:
+    """Let a rating wait until an auditor has looked at its burst."""
+    session.execute(_HOLD, {"id": rating, "kind": kind})
+
+
+def state_of(session: Session, code_hash: str) -> str | None:
+    """Return `WAITING` or `REFUSED` for a rating of a burst, and None for one that counts."""
+    burst = session.execute(_STATE, {"code_hash": code_hash}).scalar_one_or_none()
+    return WAITING if burst in KINDS else burst
+
+
+def list_bursts(tx: Transaction) -> dict[str, Any]:
+    """List the bursts that wait for an auditor, the oldest first, and what was decided last."""
+    found = tx.session.execute(_LIST, {"kinds": list(KINDS), "most": _MOST_LISTED})
+    return {
+        "items": [_view(row, tx.settings.figures_smallest_count) for row in found],
+        "checked": [
+            dict(row._mapping) | {"checked_at": time_view(row.checked_at)} for row in tx.session.execute(_LIST_CHECKS)
+        ],
+    }
+
+
+def count_bursts(tx: Transaction) -> int:
+    require_auditor(tx, "count_bursts")
+    count: int = tx.session.execute(_COUNT, {"kinds": list(KINDS)}).scalar_one()
+    return count
+
+
+def check_burst(tx: Transaction, place: str, kind: str, ratings: int, is_counted: bool) -> None:
+    """Save what an auditor has decided about a burst: whether its ratings count. They do so from the next night on.
+
+    `ratings` is how many the auditor has seen. Those that have arrived since wait for another look.
+    """
+    require_auditor(tx, "check_burst")
+    if type(ratings) is not int or ratings < 1:
+        raise InvalidInput([Fault(pointer="/ratings", rule="type", value="integer")])
+    if type(is_counted) is not bool:
+        raise InvalidInput([Fault(pointer="/is_counted", rule="type", value="boolean")])
+    if not is_name(place) or kind not in KINDS:
+        raise NotFound("burst")
+    which = {"place": place, "kind": kind, "ratings": min(ratings, 2**31)}
+    changed: Any = tx.session.execute(_CHECK, which | {"after": None if is_counted else REFUSED})
+    if changed.rowcount == 0:
+        raise NotFound("burst")
+    noted = {"now": tx.now, "auditor": tx.actor.subject, "is_counted": is_counted, "ratings": changed.rowcount}
+    tx.session.execute(_NOTE, which | noted)
+
+
+def forget_refused(tx: Transaction) -> None:
+    """Delete ratings that an auditor has refused long ago, with their pictures."""
+    before = tx.now - CHANGEABLE - KEPT
+    for rating in tx.session.execute(_FORGET, {"refused": REFUSED, "before": before}).scalars().all():
+        take_back(tx.session, rating, ())
+
+
+def _view(row: Row[Any], smallest: int) -> dict[str, Any]:
+    """Return a burst as the auditor sees it. Its times are rounded to hours, and the scores and comments of a small
+    burst are left out, because somebody may know who was there."""
+    named = ("place", "kind", "name", "department", "region", "ratings")
+    times = [_hour(at - CHANGEABLE) for at in (row.first, row.last)]
+    is_shown = row.ratings >= smallest
+    return {name: getattr(row, name) for name in named} | {
+        "from": time_view(times[0]),
+        "until": time_view(times[1] + timedelta(hours=1)),
+        "scores": {str(score): getattr(row, f"score_{score}") for score in SCORES} if is_shown else None,
+        "comments": row.comments if is_shown else None,
+        "different_comments": row.different if is_shown else None,
+    }
+
+
+def _hour(at: datetime) -> datetime:
+    return at.replace(minute=0, second=0, microsecond=0)
+
+
+def require_auditor(tx: Transaction, action: str) -> None:
+    if not tx.actor.has_role("auditor") or tx.actor.act is not None:
+        raise NotPermitted(action)

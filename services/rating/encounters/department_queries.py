@@ -1,0 +1,43 @@
+"""Reads the anonymous ratings that officers of a department may see."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.domain.region_filter import in_area
+from contracts.actors import Actor
+from contracts.regions import area_of, is_competent
+from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating, rating_of
+
+_PAGE: Final = text(
+    f"""
+    SELECT {", ".join(COLUMNS)} FROM anonymous_ratings
+    WHERE department = :department AND {in_area()} AND (month, id) < (:month, :after)
+    ORDER BY month DESC, id DESC LIMIT :limit
+    """  # noqa: S608 - the names are our own
+)
+_WHERE: Final = text("SELECT department, region FROM anonymous_ratings WHERE id = :id")
+
+
+def may_read(actor: Actor) -> bool:
+    """Return whether the actor may read anonymous ratings at all. Only officers may, and only if they act for
+    themselves."""
+    return actor.department is not None and actor.act is None and actor.has_role("officer")
+
+
+def list_page(session: Session, actor: Actor, after: tuple[date, str], limit: int) -> list[AnonymousRating]:
+    """Return one page of the anonymous ratings that an officer may read, the latest months first. Within a month the
+    order is random."""
+    whose = {"department": actor.department, "area": area_of(actor)}
+    rows = session.execute(_PAGE, whose | {"month": after[0], "after": after[1], "limit": limit})
+    return [rating_of(row) for row in rows]
+
+
+def may_read_rating(session: Session, actor: Actor, rating: str) -> bool:
+    """Return whether an anonymous rating with this id exists and the actor may read it."""
+    where = session.execute(_WHERE, {"id": rating}).one_or_none() if may_read(actor) else None
+    return where is not None and is_competent(actor, where.department, where.region)

@@ -1,0 +1,79 @@
+"""Keeps anonymous ratings for which too few people were served to hide who has rated. They can no longer be changed,
+and wait until enough people were served.
+
+Until then, even the name of the department could tell who has rated. So the whole rating is encrypted with the secret
+of the services, and cannot be read in the database or in a backup.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date, datetime
+from types import SimpleNamespace
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.crypto.encryption import Seal
+from services.rating.encounters.pending_ratings import Waiting, values_of, waiting_of
+from services.rating.transaction import Transaction
+
+_PURPOSE: Final = "held-back-ratings"
+
+_ADD = text("INSERT INTO held_back_ratings (code_hash, content) VALUES (:code_hash, :content)")
+_LIST = text("SELECT code_hash, content FROM held_back_ratings")
+_OF_CODE = text("SELECT code_hash, content FROM held_back_ratings WHERE code_hash = :code_hash")
+_REMOVE = text("DELETE FROM held_back_ratings WHERE code_hash = ANY (:hashes)")
+
+
+def add(tx: Transaction, ratings: Collection[Waiting]) -> None:
+    """Encrypt and save ratings that have to wait. The accounts of their authors are not saved."""
+    seal = _seal(tx)
+    # sort by the hash, so that the order of the rows does not show the order of the ratings
+    in_order = sorted(ratings, key=lambda each: each.code_hash)
+    rows = [
+        {"code_hash": each.code_hash, "content": seal.close(_dump(each), each.code_hash.encode())} for each in in_order
+    ]
+    if rows:
+        tx.session.execute(_ADD, rows)
+
+
+def list_all(tx: Transaction) -> list[Waiting]:
+    """List the anonymous ratings that have to wait, because too few people were served to hide who has rated. Those
+    that were encrypted with a former secret cannot be read any more and are left out."""
+    return _opened(tx, tx.session.execute(_LIST))
+
+
+def find(tx: Transaction, code_hash: str) -> Waiting | None:
+    return next(iter(_opened(tx, tx.session.execute(_OF_CODE, {"code_hash": code_hash}))), None)
+
+
+def remove(tx: Transaction, ratings: Collection[Waiting]) -> None:
+    if ratings:
+        tx.session.execute(_REMOVE, {"hashes": [each.code_hash for each in ratings]})
+
+
+def _opened(tx: Transaction, rows: Any) -> list[Waiting]:
+    seal = _seal(tx)
+    contents = (seal.open_unless_lost(bytes(row.content), row.code_hash.encode()) for row in rows)
+    return [_load(content) for content in contents if content is not None]
+
+
+def _seal(tx: Transaction) -> Seal:
+    secret = tx.settings.rpc_secret.get_secret_value()
+    return Seal(base64.urlsafe_b64encode(hashlib.sha256(secret.encode()).digest()).decode(), _PURPOSE)
+
+
+def _dump(waiting: Waiting) -> bytes:
+    return json.dumps(values_of(replace(waiting, account=None)), default=str).encode()
+
+
+def _load(content: bytes) -> Waiting:
+    values: dict[str, Any] = json.loads(content)
+    values["month"], values["until"] = date.fromisoformat(values["month"]), datetime.fromisoformat(values["until"])
+    row: Any = SimpleNamespace(**values | {"pressure": json.loads(values["pressure"])})
+    return waiting_of(row)

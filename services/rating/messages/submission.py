@@ -1,0 +1,147 @@
+"""Saves new messages to departments. This module checks them, limits how many one person can write, and saves each only
+once."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from datetime import timedelta
+from typing import Any, Final
+
+from chassis.db import rate_limits
+from chassis.db.database import Session
+from chassis.db.rate_limits import Bucket, Rule
+from contracts.envelope import Envelope
+from contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound, TooManyAttempts
+from contracts.events import AccountsJoined, MessageReceived
+from services.rating.messages import domain, store
+from services.rating.messages.domain import PRIVATE, WISHED, Message, Written
+from services.rating.messages.events import tell
+from services.rating.messages.queries import get_message
+from services.rating.pictures import commands as pictures
+from services.rating.pictures.commands import require_pictures
+from services.rating.tickets import commands as matters
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import MESSAGE, Matter, require_text
+from services.rating.tickets.views import matter_view
+from services.rating.transaction import Transaction
+
+WRITING: Final = Rule("messages", 10, timedelta(minutes=6))
+"""The limit for messages and further questions of one person: ten at once, and then ten in an hour."""
+
+_MAX_KEY: Final = 255
+
+
+def write_message(
+    tx: Transaction,
+    message: Mapping[str, Any],
+    competent: Mapping[str, Any] | None,
+    case: Mapping[str, Any] | None,
+    key: object,
+) -> dict[str, Any]:
+    """Save a new message to a department and return it. A repeated request with the same `key` returns the same
+    message.
+
+    `competent` is the department that answers, with its region. It comes from the catalogue, or is the front office if
+    no item resembles the text. `case` is the case that the message is about, as its writer sees it.
+    """
+    writer = domain.require_writer(tx.actor)
+    return get_message(tx, _write(tx, writer, message, competent, case, key))
+
+
+def write_at_counter(
+    tx: Transaction,
+    message: Mapping[str, Any],
+    competent: Mapping[str, Any] | None,
+    case: Mapping[str, Any] | None,
+    key: object,
+) -> dict[str, Any]:
+    """Save a message that a clerk has typed for the person at the counter. Return only what the receipt needs: the
+    clerk cannot open the message later, and never reads the answer."""
+    writer = domain.require_writer_at_counter(tx.actor)
+    matter = matter_store.load(tx.session, _write(tx, writer, message, competent, case, key))
+    assert matter is not None  # noqa: S101  it was just saved
+    shown = matter_view(matter, tx.actor)
+    return {name: shown[name] for name in ("id", "department", "due_on", "created_at")}
+
+
+def _write(
+    tx: Transaction,
+    writer: str,
+    message: Mapping[str, Any],
+    competent: Mapping[str, Any] | None,
+    case: Mapping[str, Any] | None,
+    key: object,
+) -> str:
+    """Save a new message of this `writer`, and return its id."""
+    written, sent = domain.require_written(message), require_pictures(message.get("pictures"))
+    if case is not None and case.get("applicant") != writer:
+        raise NotFound("case", case.get("number"))
+    request = _digest(written, case, message.get("department"), sent)
+    request_key = _key_of(writer, key)
+    known = store.find_repeated(tx.session, request_key) if request_key else None
+    if known is not None:
+        if known[1] != request:
+            raise IdempotencyKeyReused(key)
+        return known[0]
+    require_tries(tx, writer)
+    chosen = tx.settings.message_department
+    is_sorted = case is not None or (competent is not None and not competent.get("is_front_office"))
+    if chosen and not is_sorted:
+        competent = {"department": chosen}
+    about = case or competent or {}
+    if not about.get("department"):
+        raise InvalidInput([Fault(pointer="/department", rule="department", value="unknown")])
+    matter = Matter(
+        matters.new_id(),
+        MESSAGE,
+        written.kind,
+        "",
+        about.get("region") or "",
+        tx.now,
+        tx.now,
+        department=about["department"],
+        number=case["number"] if case else None,
+        asker=writer,
+    )
+    begun = matters.begin(tx, matter, domain.first_step(written.kind), role="citizen", text=written.text)
+    place = (written.latitude, written.longitude, written.address)
+    added = Message(begun.id, WISHED if written.is_public else PRIVATE, *place, is_at_front_office=not is_sorted)
+    store.add(tx.session, added, request_key, request)
+    pictures.use(tx, begun, sent)
+    tell(tx, begun, MessageReceived)
+    return begun.id
+
+
+def require_tries(tx: Transaction, writer: str) -> None:
+    """Count one more message or question of this writer. Raise `TooManyAttempts` if they have reached the limit."""
+    refused = rate_limits.take(tx.session, [Bucket(WRITING, hashlib.sha256(writer.encode()).hexdigest())], tx.now)
+    if refused:
+        rate_limits.reached.labels(WRITING.name).inc()
+        raise TooManyAttempts(WRITING.seconds)
+
+
+def _key_of(writer: str, key: object) -> str | None:
+    """Return a hash of the writer and their idempotency key. The key alone is not enough, because another person may
+    use the same one."""
+    if key is None:
+        return None
+    given = require_text(key, "/idempotency_key", most=_MAX_KEY)
+    return hashlib.sha256(f"{writer}\n{given}".encode()).hexdigest()
+
+
+def _digest(written: Written, case: Mapping[str, Any] | None, department: object, sent: Sequence[str]) -> str:
+    """Return a digest of a new message. It is equal for repeated requests, even if the platform has chosen another
+    department for the second one."""
+    asked = [asdict(written), case["number"] if case else None, department or None, *sent]
+    return hashlib.sha256(json.dumps(asked, sort_keys=True).encode()).hexdigest()
+
+
+def join_writer(session: Session, envelope: Envelope) -> None:
+    """Give the messages of a former account to the account that the same person has now, so that they get the
+    answers."""
+    joined = envelope.data
+    assert isinstance(joined, AccountsJoined)  # noqa: S101 - on_event selects by type
+    store.change_writer(session, joined.former, joined.account)

@@ -1,0 +1,49 @@
+"""Does the work that waits for the night, so that nobody can tell who has just rated.
+
+Anonymous ratings are detached from their encounters, and the public figures get a new edition. On the first night of a
+month, people who have rated anonymously are asked whether they are satisfied now.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.working_days import end_of
+from services.rating.encounters.anonymization import detach
+from services.rating.rectifications.anonymous_follow_up import ask_again
+from services.rating.statistics.snapshots import count_served, make_edition
+from services.rating.transaction import Transaction
+
+NIGHT: Final = "night"
+"""The name of the scheduled event that starts the nightly work. The migration that creates the tables schedules the
+first one."""
+
+_HOUR: Final = timedelta(hours=3)
+
+
+# a million cases take a minute; only the first night after an upgrade has so many
+_LONGEST = text("SET LOCAL statement_timeout = '15min'")
+_DETACH_FORMER = text("SELECT detach_former_ratings()")
+
+
+def work(tx: Transaction, due: Due) -> None:
+    """Do one part of the nightly work, and schedule the next part, or the first part of the next night."""
+    tx.session.execute(_LONGEST)
+    if not due.data.get("is_detached"):
+        tx.session.execute(_DETACH_FORMER)
+        is_detached = not detach(tx)
+        scheduled_events.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
+        return
+    # lock the tables in the same order as others: matters, then the counts for the next edition, then the public
+    # figures
+    month = f"{tx.today:%Y-%m}"
+    if due.data.get("asked") != month:
+        ask_again(tx)
+    make_edition(tx)
+    counted = count_served(tx, due.data.get("counted", "-infinity"))
+    scheduled_events.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})

@@ -1,0 +1,84 @@
+"""Adds the events about rectifications after bad ratings. They go into the shared history of the case, and tell staff
+who supervise overdue work."""
+
+from __future__ import annotations
+
+import uuid
+from typing import Final
+
+from chassis.messaging import outbox
+from contracts.events import (
+    RectificationAnswered,
+    RectificationAppealed,
+    RectificationClosed,
+    RectificationDisputed,
+    RectificationEscalated,
+    RectificationEvent,
+    RectificationOpened,
+    RectificationReturned,
+    RectificationSettled,
+    RectificationVerified,
+)
+from services.rating.rectifications import store
+from services.rating.rectifications.domain import is_begun
+from services.rating.tickets.domain import Matter
+from services.rating.transaction import Transaction
+
+_EVENT_OF_STEP: Final[dict[str, type[RectificationEvent]]] = {
+    "begin": RectificationOpened,
+    "confirm": RectificationOpened,
+    "lower": RectificationOpened,
+    "verify": RectificationVerified,
+    "answer": RectificationAnswered,
+    "settle": RectificationSettled,
+    "appeal": RectificationAppealed,
+    "refuse": RectificationReturned,
+    "return": RectificationReturned,
+    "dissatisfied": RectificationDisputed,
+}
+"""The type of event for each step of a rectification after a bad rating. Steps that are missing here close it, and have
+one event type in common."""
+
+
+def tell(tx: Transaction, matter: Matter, step: str, *, score: int = 0) -> None:
+    """Add the event about a step of a rectification. `matter` is the rectification after the step.
+
+    `score` is given if the step began with a rating of a closed case. There are no events about anonymous ratings,
+    because they have no case.
+    """
+    if matter.number is None or not is_begun(matter):
+        return
+    about = {
+        "rectification": matter.id,
+        "number": matter.number,
+        "item": matter.item or "-",
+        "department": matter.department or "-",
+        "region": matter.region,
+        "applicant": matter.asker or "-",
+    }
+    event: RectificationEvent
+    if matter.outcome is not None:
+        event = RectificationClosed(**about, outcome=matter.outcome)
+    elif score:
+        event = RectificationOpened(**about, score=score)
+    else:
+        event = _EVENT_OF_STEP[step](**about)
+    outbox.add(tx.session, event, sequence=store.count_event(tx.session, matter.id), actor=tx.actor)
+
+
+def escalate(tx: Transaction, matter: Matter, level: int, role: str) -> None:
+    """Add the event by which staff are told that a rectification after a bad rating is overdue. It goes to those who
+    supervise overdue work, in the department that has to act next."""
+    department = matter.department or "-"
+    event = RectificationEscalated(
+        notice=str(uuid.uuid4()),
+        rectification=matter.id,
+        item=matter.item or "-",
+        department=department,
+        region=matter.region,
+        due_on=matter.last_day.isoformat() if matter.last_day else "-",
+        level=level,
+        role=role,
+        handler=matter.reviewer or department,
+    )
+    outbox.add(tx.session, event, sequence=1, actor=tx.actor)

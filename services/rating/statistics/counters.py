@@ -1,0 +1,186 @@
+"""Counts ratings and what follows from them, in the transaction that saves each fact. `editions` makes the counts
+public.
+
+So a fact is counted once, however often its event or its call is repeated, and a recount would always give the same
+numbers.
+
+Code that saves a fact calls one function here, in the same transaction and only if the fact is new:
+
+- `count_opinion(tx, opinion, before)` for a new or changed rating. `services.rating.after_rating.follow` does it for
+  all.
+- `count_step(tx, matter, fact)` for a step of a rectification, the work that follows a bad rating. `fact` is one of
+  `STEPS`. It is called after `matters.commands` has saved the step.
+
+Each fact is counted at most once for a rectification, so an answer that is changed later is not counted again. If a
+fact turns out to be wrong, for example because an appeal shows that a rating was not `unfounded`, then `count_step(tx,
+matter, fact, -1)` takes it back.
+
+`Matter.channel` and `Matter.window` are those of the rating. They must be set when the rectification begins, or its
+steps are missing in the figures of channels and windows.
+
+Other transactions may want to change the same counts. So call these functions late in the transaction.
+"""
+
+from __future__ import annotations
+
+import json
+from collections import Counter, defaultdict
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date
+from typing import Final, NamedTuple
+
+from sqlalchemy import TextClause, text
+
+from chassis.db.database import Session
+from chassis.domain.working_days import day_of
+from services.rating.rating_record import Opinion
+from services.rating.tickets.domain import Matter
+from services.rating.transaction import Transaction
+
+SERVED: Final = "served"
+"""The count of encounters: how often somebody was served and could rate it. This count has no channel, because people
+choose later where they rate."""
+SCORES: Final = ("score_1", "score_2", "score_3", "score_4", "score_5")
+STEPS: Final = {
+    "opened": "a bad rating has become the department's work",
+    "answered": "the department has answered",
+    "unfounded": "the department has found no reason for the rating, and no appeal has shown one",
+    "settled": "the matter is put right",
+    "in_time": "it was put right by the last day of the limit. Counted beside `settled`",
+    "satisfied": "asked again afterwards, the person is satisfied",
+    "dissatisfied": "asked again afterwards, the person is not satisfied",
+    "silent": "the person did not answer the second question",
+}
+"""What can happen in a rectification, the work that follows a bad rating. Each is a count, and belongs to the month in
+which the rectification began."""
+BY_DEFAULT: Final = "by_default"
+"""The count of closed cases that nobody has rated, in regions that count them as fairly satisfied
+(`services.rating.default_ratings`)."""
+FACTS: Final = (SERVED, *SCORES, *STEPS, BY_DEFAULT)
+UNNAMED: Final = "-"
+"""The value of `item` for ratings whose service item is hidden, because too few people have rated it.
+
+Ratings of a place have no item at all, and an empty value.
+"""
+
+
+class Place(NamedTuple):
+    """The month and the place for which something is counted. Values that are unknown or do not apply are empty."""
+
+    month: date
+    department: str
+    region: str
+    item: str = ""
+    hall: str = ""
+    window: str = ""
+    channel: str = ""
+
+
+Change = tuple[Place, str, int]
+"""A change of one count: for which month and place, which of `FACTS`, and the number to add."""
+
+_KEY: Final = 'month, department, region, item, hall, "window", channel'
+_COUNTS: Final = ", ".join(FACTS)
+_ADDED: Final = ", ".join(f"{fact} = known.{fact} + excluded.{fact}" for fact in FACTS)
+
+
+def _add_to(table: str, key: str) -> TextClause:
+    # lock the rows in the order of their keys, so that transactions with the same rows cannot wait for each other
+    # forever
+    return text(
+        f"""
+        INSERT INTO {table} AS known ({_KEY}, {_COUNTS})
+        SELECT {_KEY}, {_COUNTS} FROM json_populate_recordset(CAST(NULL AS {table}), CAST(:rows AS json))
+        ORDER BY {_KEY}
+        ON CONFLICT ({key}) DO UPDATE SET {_ADDED}
+        """  # noqa: S608 - the names are our own
+    )
+
+
+_ADD_TO_NEXT, _ADD_TO_PUBLIC = _add_to("next_figures", _KEY), _add_to("figures", f"{_KEY}, is_anonymous")
+
+# the rating of a closing is in `ratings`, and the ratings of other encounters are in `encounter_ratings`
+_GIVEN = text(
+    """
+    WITH other AS (
+        SELECT r.channel, e.hall, r.rated_at FROM encounter_ratings r
+        JOIN encounters e ON e.number = r.number AND e.sequence = r.encounter
+        WHERE r.number = :number AND r.encounter = :encounter
+    )
+    SELECT channel, hall, rated_at FROM other
+    UNION ALL
+    SELECT channel, hall, rated_at FROM ratings
+    WHERE number = :number AND score IS NOT NULL AND NOT EXISTS (SELECT FROM other)
+    """
+)
+
+
+def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = None) -> None:
+    """Count a new rating. If a rating has changed, `before` is the earlier version, and is taken out of the counts.
+
+    A changed rating still counts in the month, channel and hall where it was first given.
+    """
+    if before is not None and opinion.number is not None:
+        values = {"number": opinion.number, "encounter": opinion.encounter}
+        for row in tx.session.execute(_GIVEN, values):
+            given = {"channel": row.channel, "hall": row.hall, "month": day_of(row.rated_at).replace(day=1)}
+            opinion, before = replace(opinion, **given), replace(before, **given)
+    count(tx.session, changes_of(opinion, before))
+
+
+def count_step(tx: Transaction, matter: Matter, fact: str, more: int = 1) -> None:
+    """Count a step of a rectification, the work that follows a bad rating. If `more` is -1, take the step out of the
+    counts."""
+    if fact not in STEPS:
+        raise ValueError(fact)
+    place = Place(
+        month=day_of(matter.created_at).replace(day=1),
+        department=matter.department or "",
+        region=matter.region,
+        item=matter.item or "",
+        hall=matter.hall or "",
+        window=matter.window or "",
+        channel=matter.channel or "",
+    )
+    count(tx.session, [(place, fact, more)])
+
+
+def changes_of(opinion: Opinion, before: Opinion | None = None) -> list[Change]:
+    """Return which counts a new or changed rating changes. `before` is the rating before the change."""
+    changes = [(_place_of(opinion), SCORES[opinion.score - 1], 1)]
+    if before is not None:
+        changes.append((_place_of(before), SCORES[before.score - 1], -1))
+    return changes
+
+
+def count(session: Session, changes: Iterable[Change]) -> None:
+    """Add changes to the counts that wait for the next edition of the public figures, with one SQL statement."""
+    _add(session, _ADD_TO_NEXT, changes)
+
+
+def publish(session: Session, changes: Iterable[Change]) -> None:
+    """Add changes to the public figures at once, with one SQL statement."""
+    _add(session, _ADD_TO_PUBLIC, changes)
+
+
+def _add(session: Session, statement: TextClause, changes: Iterable[Change]) -> None:
+    sums: dict[Place, Counter[str]] = defaultdict(Counter)
+    for place, fact, more in changes:
+        sums[place][fact] += more
+    changed = {place: added for place, added in sums.items() if any(added.values())}
+    rows = [place._asdict() | {fact: added[fact] for fact in FACTS} for place, added in changed.items()]
+    if rows:
+        session.execute(statement, {"rows": json.dumps(rows, default=date.isoformat)})
+
+
+def _place_of(opinion: Opinion) -> Place:
+    return Place(
+        month=opinion.month.replace(day=1),
+        department=opinion.department,
+        region=opinion.region,
+        item=opinion.item or ("" if opinion.place else UNNAMED),
+        hall=opinion.hall or "",
+        window=opinion.window or "",
+        channel=opinion.channel,
+    )

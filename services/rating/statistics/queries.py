@@ -1,0 +1,80 @@
+"""Reads the public figures about ratings. Everybody may see them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from chassis.domain.small_count_suppression import Hiding
+from contracts.errors import InvalidInput
+from services.rating import domain
+from services.rating.statistics import store
+from services.rating.statistics.validation import MONTHS, Known, before, faults_of, month_of
+from services.rating.statistics.views import ranked, released_view, row_view
+from services.rating.transaction import Transaction
+
+RELEASED: Final = frozenset({"item", "department"})
+"""The filters that the first release knew. A request that has only these gets no error for an unknown department, but
+an answer without figures."""
+
+
+def get_statistics(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, Any]:
+    """Return the public figures twice: in the format of the first release, and in `figures` as pages show them.
+
+    Both come from the same edition. Raise `InvalidInput` for a filter value without figures, unless the request has
+    only the filters of the first release.
+    """
+    released = get_released(tx, asked.get("item"), asked.get("department"))
+    figures = get_figures(tx, asked)
+    faults = figures.pop("faults")
+    if faults and any(value for name, value in asked.items() if name not in RELEASED):
+        raise InvalidInput(faults)
+    return released | {"figures": None if faults else figures}
+
+
+def get_released(tx: Transaction, item: str | None, department: str | None) -> dict[str, Any]:
+    """Return the public figures in the format of the first release, from the counts of the present edition. Items with
+    too few ratings are left out, like those without any."""
+    if not all(domain.is_name(name) for name in (item, department) if name is not None):
+        return {"items": [], "next": None}
+    counts = store.count_items(tx.session, item or None, department or None)
+    hiding = Hiding(tx.settings.figures_smallest_count)
+    shown = [figures for figures in domain.figures(counts) if hiding.shown(figures.count)]
+    return {"items": [released_view(figures, hiding) for figures in shown], "next": None}
+
+
+def get_figures(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, Any]:
+    """Return the public figures of one month or of the last twelve. `asked` are the filters, and may have any of
+    `store.COLUMNS`.
+
+    Wrong values are listed in `faults` and otherwise ignored, so that a page can show the faults together with figures.
+    """
+    given = {name: value for name, value in asked.items() if value}
+    present = tx.today.replace(day=1)
+    first = min(store.get_first_month(tx.session) or present, present)
+    month = month_of(given.get("month"))
+    until = month if month and first <= month <= present else present
+    known = Known(*store.list_known(tx.session, before(until, MONTHS - 1), until), first, present)
+    faults = faults_of(given, known)
+    wrong = {fault["pointer"].strip("/") for fault in faults}
+    chosen = {name: None if name in wrong else given.get(name) for name in store.COLUMNS}
+    since = until if chosen.pop("month") else before(until, MONTHS - 1)
+    hiding = Hiding(tx.settings.figures_smallest_count)
+    groups = store.load_figures(tx.session, since, until, chosen)
+    (total,) = groups.pop(store.TOTAL)
+    return {
+        "faults": faults,
+        "from": f"{since:%Y-%m}",
+        "until": f"{until:%Y-%m}",
+        "smallest_count": hiding.smallest,
+        # they will count in the month in which an auditor has looked at them
+        "held": hiding.shown(store.count_held(tx.session, chosen["department"], chosen["region"]))
+        if until == present
+        else None,
+        "total": row_view(total, (), hiding),
+        "months": [
+            row_view(row, ("month",), hiding) for row in sorted(groups.pop("months"), key=lambda row: row.month)
+        ],
+        **{name: ranked(rows, store.GROUPS[name], hiding) for name, rows in groups.items()},
+        "known": {"departments": known.departments, "regions": known.regions, "months": known.months},
+    }

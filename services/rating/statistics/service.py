@@ -1,0 +1,35 @@
+"""The RPC entrypoints for the public figures."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from chassis.runtime.rpc import rpc
+from services.rating.base import RatingBase
+from services.rating.statistics import queries
+
+
+class FigureEntrypoints(RatingBase):
+    @rpc
+    def get_statistics(
+        self,
+        item: str | None = None,
+        department: str | None = None,
+        region: str | None = None,
+        month: str | None = None,
+        hall: str | None = None,
+        window: str | None = None,
+        channel: str | None = None,
+    ) -> dict[str, Any]:
+        """Return the public figures for the API. Raise `InvalidInput` for wrong filters."""
+        asked = {"item": item, "department": department, "region": region, "month": month}
+        with self.transaction() as tx:
+            return queries.get_statistics(tx, asked | {"hall": hall, "window": window, "channel": channel})
+
+    @rpc
+    def get_figures(
+        self, department: str | None = None, region: str | None = None, month: str | None = None
+    ) -> dict[str, Any]:
+        """Return the public figures for pages. Wrong filters are not an error, but listed in `faults`."""
+        with self.transaction() as tx:
+            return queries.get_figures(tx, {"department": department, "region": region, "month": month})

@@ -1,0 +1,118 @@
+"""Makes a new edition of the public figures each night.
+
+People who compare two editions must not be able to tell what a few people have said. So new counts wait in the table
+`next_figures`. A row joins the public figures when it has at least as many ratings as the smallest count that is shown.
+For counts of what departments have done after bad ratings, the rule is the same.
+
+When a month is over, the rows that are left are combined to larger groups: without the window and the channel, then
+without the hall, and so on.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Mapping
+from datetime import date, timedelta
+from typing import Final
+
+from sqlalchemy import RowMapping, text
+
+from chassis.domain.working_days import LOCAL
+from services.rating.statistics.counters import SCORES, SERVED, STEPS, UNNAMED, Change, Place, count, publish
+from services.rating.statistics.validation import before
+from services.rating.transaction import Transaction
+
+_LATE_DAYS: Final = 3
+"""How many days of the next month must pass before the figures of a month are complete. Ratings of its last day can be
+changed for a day, and the nightly work may be late."""
+_WORK_MONTHS: Final = 2
+"""How many months after a bad rating the department's work on it is finished, if the default time limits apply."""
+
+_SIZE: Final = f"greatest({' + '.join(SCORES)}, {', '.join(STEPS)})"
+_TAKE = text(
+    f"DELETE FROM next_figures WHERE {_SIZE} >= :smallest OR :smallest = 1 OR month < :month RETURNING *"  # noqa: S608
+)
+
+_COMMITTED: Final = timedelta(minutes=10)
+"""After this time, we can be sure that the transaction that has written a row is committed. So younger rows are left
+for the next night, and none is missed."""
+
+# an encounter and its rating have the same hall, so the response rate of a hall is right
+_SERVED = text(
+    f"""
+    SELECT CAST(date_trunc('month', at AT TIME ZONE '{LOCAL}') AS date) AS month, department, region, item,
+        coalesce(hall, '') AS hall, count(*) AS served
+    FROM encounters WHERE kept_at > CAST(:since AS timestamptz) AND kept_at <= :until GROUP BY 1, 2, 3, 4, 5
+    """  # noqa: S608 - the names are our own
+)
+
+_COARSER: Final[tuple[Callable[[Place], Place], ...]] = (
+    lambda place: place,
+    lambda place: place._replace(window="", channel=""),
+    lambda place: place._replace(hall=""),
+    lambda place: place._replace(item=place.item and UNNAMED),
+    lambda place: place._replace(region=""),
+    lambda place: place._replace(department=""),
+)
+
+Groups = Mapping[Place, Counter[str]]
+
+
+def make_edition(tx: Transaction) -> None:
+    """Move the counts that are large enough from the waiting table to the public figures."""
+    smallest, present = tx.settings.figures_smallest_count, tx.today.replace(day=1)
+    over = present if tx.today.day > _LATE_DAYS else before(present, 1)
+    rows = tx.session.execute(_TAKE, {"smallest": smallest, "month": over}).mappings().all()
+    ready: list[Change] = []
+    left: list[Change] = []
+    for facts, month in ((SCORES, over), (tuple(STEPS), before(over, _WORK_MONTHS))):
+        groups = {_place_of(row): Counter({fact: row[fact] for fact in facts}) for row in rows}
+        told, rest = gather(groups, smallest, month)
+        ready += _changes_of(told)
+        left += _changes_of(rest)
+    # change the two tables in the same order as transactions that rate
+    count(tx.session, left)
+    publish(tx.session, ready)
+
+
+def count_served(tx: Transaction, since: str) -> str:
+    """Add the service encounters that were saved since the time `since` to the public figures. Return the time up to
+    which they are counted now."""
+    until = tx.now - _COMMITTED
+    rows = tx.session.execute(_SERVED, {"since": since, "until": until})
+    publish(tx.session, [(Place(*row[:-1]), SERVED, row.served) for row in rows])
+    return until.isoformat()
+
+
+def gather(groups: Groups, smallest: int, over: date) -> tuple[Groups, Groups]:
+    """Divide counts into two parts: groups that are large enough for the public figures, and groups that have to wait.
+
+    Small groups of a month before `over` are merged step by step, each time without one more detail (`_COARSER`), until
+    they are large enough or only the month is left.
+    """
+    told: dict[Place, Counter[str]] = defaultdict(Counter)
+    left = groups
+    for coarser in _COARSER:
+        merged: dict[Place, Counter[str]] = defaultdict(Counter)
+        for place, counts in left.items():
+            merged[coarser(place) if place.month < over else place].update(counts)
+        is_large = {place: smallest == 1 or _size_of(counts) >= smallest for place, counts in merged.items()}
+        for place, counts in merged.items():
+            if is_large[place]:
+                told[place].update(counts)
+        left = {place: counts for place, counts in merged.items() if not is_large[place]}
+    return told, left
+
+
+def _size_of(counts: Counter[str]) -> int:
+    """Return the size of a group of counts: the number of ratings, or the count of the most frequent step after bad
+    ratings if that is larger."""
+    return max(sum(counts[score] for score in SCORES), *(counts[step] for step in STEPS))
+
+
+def _place_of(row: RowMapping) -> Place:
+    return Place(**{name: row[name] for name in Place._fields})
+
+
+def _changes_of(groups: Groups) -> Iterable[Change]:
+    return [(place, fact, more) for place, counts in groups.items() for fact, more in counts.items() if more]

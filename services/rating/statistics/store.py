@@ -1,0 +1,109 @@
+"""Reads the table `figures` and sums its counts."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any, Final
+
+from sqlalchemy import Row, text
+
+from chassis.db.database import Session
+from services.rating.statistics.counters import FACTS, SCORES, UNNAMED
+
+COLUMNS: Final = ("month", "department", "region", "item", "hall", "window", "channel")
+TOTAL: Final = "total"
+GROUPS: Final[Mapping[str, tuple[str, ...]]] = {
+    TOTAL: (),
+    "months": ("month",),
+    "departments": ("department",),
+    "regions": ("region",),
+    "items": ("item",),
+    "halls": ("hall",),
+    "windows": ("hall", "window"),
+    "channels": ("channel",),
+}
+"""The lists that the public figures contain, each with the columns by which its counts are grouped."""
+
+_QUOTED: Final = {name: f'"{name}"' for name in COLUMNS}
+_LISTED: Final = ", ".join(_QUOTED.values())
+_SETS: Final = ", ".join(f"({', '.join(_QUOTED[name] for name in columns)})" for columns in GROUPS.values())
+# Visits to places without cases have no item. Their total number is unknown, so their ratings do not count as
+# responses.
+_RESPONSES: Final = f"CAST(sum({' + '.join(SCORES)}) FILTER (WHERE item <> '') AS bigint) AS responses"
+_SUMS: Final = ", ".join([*(f"CAST(sum({fact}) AS bigint) AS {fact}" for fact in FACTS), _RESPONSES])
+_CHOSEN: Final = "".join(
+    f" AND (CAST(:{name} AS text) IS NULL OR {_QUOTED[name]} = :{name})" for name in COLUMNS if name != "month"
+)
+_HELD = text(
+    """
+    SELECT count(*) FROM waiting_ratings WHERE burst <> 'refused'
+        AND (CAST(:department AS text) IS NULL OR department = :department)
+        AND (CAST(:region AS text) IS NULL OR region = :region)
+    """
+)
+_FIGURES = text(
+    f"""
+    SELECT GROUPING({_LISTED}) AS missing, {_LISTED}, {_SUMS} FROM figures
+    WHERE month BETWEEN :since AND :until{_CHOSEN} GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
+    """  # noqa: S608 - the names are our own
+)
+_KNOWN = text(
+    "SELECT department, region FROM figures WHERE month BETWEEN :since AND :until"
+    " GROUP BY GROUPING SETS ((department), (region)) ORDER BY department, region"
+)
+_FIRST = text("SELECT min(month) FROM figures")
+_SCORES: Final = ", ".join(f"CAST(sum({score}) AS bigint)" for score in SCORES)
+_ITEMS = text(
+    f"""
+    SELECT item, department, {_SCORES} FROM figures
+    WHERE item NOT IN ('', '{UNNAMED}') AND (CAST(:item AS text) IS NULL OR item = :item)
+        AND (CAST(:department AS text) IS NULL OR department = :department)
+    GROUP BY department, item HAVING sum({" + ".join(SCORES)}) > 0 ORDER BY department, item
+    """  # noqa: S608 - the names are our own
+)
+
+
+def load_figures(session: Session, since: date, until: date, chosen: Mapping[str, str | None]) -> dict[str, list[Any]]:
+    """Return the rows of each list in `GROUPS`, from the month `since` to the month `until`. `chosen` has the filters:
+    a value or None for every column except the month."""
+    rows: dict[str, list[Row[Any]]] = {name: [] for name in GROUPS}
+    for row in session.execute(_FIGURES, {**chosen, "since": since, "until": until}):
+        rows[_GROUP_OF[row.missing]].append(row)
+    return rows
+
+
+def count_held(session: Session, department: str | None, region: str | None) -> int:
+    """Return how many ratings do not count yet, because an auditor has to look at them first
+    (`services.rating.encounters.burst_detection`)."""
+    count: int = session.execute(_HELD, {"department": department, "region": region}).scalar_one()
+    return count
+
+
+def list_known(session: Session, since: date, until: date) -> tuple[list[str], list[str]]:
+    """Return the departments and the regions that have figures from the month `since` to the month `until`."""
+    rows = session.execute(_KNOWN, {"since": since, "until": until}).all()
+    return [row.department for row in rows if row.department], [row.region for row in rows if row.region]
+
+
+def get_first_month(session: Session) -> date | None:
+    first: date | None = session.execute(_FIRST).scalar_one()
+    return first
+
+
+def count_items(session: Session, item: str | None, department: str | None) -> list[tuple[str, str, int, int]]:
+    """Return how often each score was given for each service item and department, as rows of (item, department, score,
+    count)."""
+    rows = session.execute(_ITEMS, {"item": item, "department": department})
+    return [
+        (row[0], row[1], score, count) for row in rows for score, count in enumerate(tuple(row)[2:], start=1) if count
+    ]
+
+
+def _missing(columns: tuple[str, ...]) -> int:
+    """Return the value that the SQL function GROUPING has for a row that is grouped by these columns. It has a bit for
+    each of the other columns."""
+    return sum(1 << place for place, name in enumerate(reversed(COLUMNS)) if name not in columns)
+
+
+_GROUP_OF: Final = {_missing(columns): name for name, columns in GROUPS.items()}

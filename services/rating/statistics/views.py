@@ -1,0 +1,102 @@
+"""Converts the public figures to plain JSON."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any, Final
+
+from sqlalchemy import Row
+
+from chassis.domain.small_count_suppression import Hiding, Share
+from services.rating.domain import Figures
+from services.rating.rating_record import GOOD
+from services.rating.statistics.counters import BY_DEFAULT, SCORES, UNNAMED
+
+MOST_ROWS: Final = 200
+
+
+def row_view(row: Row[Any], columns: Sequence[str], hiding: Hiding) -> dict[str, Any]:
+    """Return the figures of one row as plain JSON, with small counts hidden.
+
+    A count is None if it is hidden. A share is None if its counts are too small. `bounds` names the shares whose real
+    value is only at least or at most the given one.
+    """
+    # if there are no figures at all, the sums of the total are null
+    counts = {fact: value or 0 for fact, value in row._mapping.items() if fact not in columns}
+    good, bad = _good_and_bad(counts)
+    confirmed = counts["opened"] - counts["unfounded"]
+    asked_again = counts["satisfied"] + counts["dissatisfied"]
+    shares = {
+        "good_rate": hiding.share(good, bad),
+        "response_rate": _part(counts["responses"], counts["served"], hiding),
+        "answered_rate": _part(counts["answered"], counts["opened"], hiding),
+        "settled_rate": _part(counts["settled"], confirmed, hiding),
+        "in_time_rate": _part(counts["in_time"], counts["settled"], hiding),
+        "satisfied_rate": _part(counts["satisfied"], asked_again, hiding),
+    }
+    return {
+        **{name: _key(getattr(row, name)) for name in columns},
+        "rated": hiding.shown(good + bad),
+        "scores": {score.removeprefix("score_"): hiding.shown(counts[score]) for score in SCORES},
+        "bad": hiding.shown(bad),
+        "by_default": hiding.shown(counts[BY_DEFAULT]),
+        **{name: share.value if share else None for name, share in shares.items()},
+        "bounds": {name: share.bound for name, share in shares.items() if share and share.bound},
+    }
+
+
+def released_view(figures: Figures, hiding: Hiding) -> dict[str, Any]:
+    """Return the figures of one service item in the format of the first release. They hide what the other figures in
+    the same answer hide: such a number is None."""
+    if hiding.smallest == 1:
+        average: float | None = figures.average
+        good_rate: float | None = figures.good_rate
+    else:
+        share = hiding.share(figures.good, figures.count - figures.good)
+        average = hiding.average(figures.scores)
+        good_rate = share.value if share and not share.bound else None
+    return {
+        "item": figures.item,
+        "department": figures.department,
+        "count": hiding.shown(figures.count),
+        "average": average,
+        "good_rate": good_rate,
+        "scores": {str(score): hiding.shown(count) for score, count in figures.scores.items()},
+    }
+
+
+def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Hiding) -> list[dict[str, Any]]:
+    """Return the figures of each place as plain JSON, the best place first. Equally good places have the same `rank`.
+
+    Places whose ratings are hidden come last and have no rank. Windows whose ratings are hidden are left out, because
+    people type these names, and may have typed their own.
+    """
+    found = []
+    for row in rows:
+        codes = [getattr(row, name) for name in columns]
+        good, bad = _good_and_bad(row._mapping)
+        # ratings without a hall, or without a service item, have an empty code
+        if codes[-1] not in ("", UNNAMED) and ("window" not in columns or hiding.shown(good + bad)):
+            found.append((hiding.worth(good, bad), codes, row))
+    found.sort(key=lambda each: (each[0] is None, -(each[0] or 0), each[1]))
+    worths = [worth for worth, _, _ in found]
+    return [
+        row_view(row, columns, hiding) | {"rank": None if worth is None else worths.index(worth) + 1}
+        for worth, _, row in found[:MOST_ROWS]
+    ]
+
+
+def _good_and_bad(counts: Mapping[Any, Any]) -> tuple[int, int]:
+    good = sum(counts[f"score_{score}"] for score in GOOD)
+    return good, sum(counts[score] for score in SCORES) - good
+
+
+def _part(part: int, whole: int, hiding: Hiding) -> Share | None:
+    """Return the share of `part` in `whole`. The two are counted at different times, so `part` may be larger. The share
+    is then 1."""
+    return hiding.share(part, max(0, whole - part)) if whole > 0 else None
+
+
+def _key(value: object) -> object:
+    return f"{value:%Y-%m}" if isinstance(value, date) else value

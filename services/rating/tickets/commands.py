@@ -1,0 +1,249 @@
+"""The steps that are the same for every matter, whether it is a message to a department or the work after a bad rating:
+beginning it, acting on it, and reaching a time limit.
+
+The caller adds the event of its kind in the same transaction.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+from typing import Any
+
+from chassis.db import scheduled_events
+from chassis.db.scheduled_events import Due
+from chassis.domain.deadline_recalculation import counted, counted_again, is_outdated, last_day
+from chassis.domain.working_days import count_days, end_of
+from chassis.util import readable_codes
+from contracts.errors import Fault, InvalidInput, NotFound, TextChanged
+from services.rating.tickets import store
+from services.rating.tickets.deadlines import moment_of
+from services.rating.tickets.domain import ASKED, ASKER, DUE_SOON, UNTOLD, Entry, Matter, Step, require_text
+from services.rating.transaction import Transaction
+
+
+def new_id() -> str:
+    """Return a new id for a citizen's message or a rectification after a bad rating. It is short enough to be read out
+    on the telephone. Knowing it gives no access, because readers are always checked."""
+    return readable_codes.new()
+
+
+def begin(tx: Transaction, matter: Matter, step: Step, *, role: str, text: str | None = None) -> Matter:
+    """Save a citizen's new message, or a new rectification after a bad rating, with the first entry of its history, and
+    start its time limit."""
+    begun = _limited(tx, replace(matter, status=step.to, sequence=1), step)
+    store.add(tx.session, begun)
+    _enter(tx, begun, "begin", role, text)
+    return begun
+
+
+def lock(tx: Transaction, kind: str, matter_id: object) -> Matter:
+    """Lock a citizen's message, or a rectification after a bad rating, together with its time limit. Return it. If the
+    calendar has changed, its last day is calculated again first.
+
+    Raise `NotFound` if there is none of this kind with this id.
+    """
+    found = due = None
+    if isinstance(matter_id, str) and matter_id.isascii() and matter_id.isprintable():
+        # lock the limit's row first, because the handler of the limit locks them in this order
+        due = scheduled_events.hold(tx.session, limit_of(kind), matter_id)
+        found = store.lock(tx.session, matter_id)
+    if found is None or found.kind != kind:
+        raise NotFound(kind, str(matter_id)[:64])
+    if due is None or found.due_on is None or found.closed_at is not None or not is_outdated(tx.calendars, due.data):
+        return found
+    moved, due_on = _moved(tx, found, due.data)
+    store.save(tx.session, moved)
+    _schedule_next(tx, moved, due_on, due.data)
+    return moved
+
+
+def is_done(
+    tx: Transaction, matter: Matter, parties: Collection[str], action: object, note: object, read: object
+) -> bool:
+    """Return whether the last entry in the history is this same action by the same person. Then they have pressed a
+    button twice, or repeat a request whose answer was lost. `matter` must be locked.
+
+    `read` is the last entry that the actor has read. Without it, return False, because the actor may mean to repeat the
+    action.
+    """
+    if not isinstance(read, int) or read >= matter.sequence:
+        return False
+    last, actor = store.list_entries(tx.session, matter.id)[-1], None if ASKER in parties else tx.actor.subject
+    return (last.action, last.text, last.actor) == (action, require_text(note, "/note", needed=False), actor)
+
+
+def require_read(tx: Transaction, matter: Matter, revision: object) -> None:
+    """Raise `TextChanged` if somebody has written something that the actor has not read. `matter` is a citizen's
+    message or a rectification after a bad rating, and must be locked.
+
+    `revision` is the last entry that the actor has read. Without it, nothing is checked.
+    """
+    if revision is None:
+        return
+    if not isinstance(revision, int) or isinstance(revision, bool):
+        raise InvalidInput([Fault(pointer="/revision", rule="type", value="integer")])
+    if revision < matter.sequence:
+        entries = store.list_entries(tx.session, matter.id)
+        if any(entry.text for entry in entries if entry.sequence > revision):
+            raise TextChanged(matter.kind, matter.id, matter.sequence)
+
+
+def take(
+    tx: Transaction, matter: Matter, action: str, step: Step, *, role: str, text: str | None = None, **changes: Any
+) -> Matter:
+    """Save an action on a citizen's message or a rectification after a bad rating: its new status, an entry in its
+    history, and the next time limit. `matter` must be locked.
+
+    `changes` are other fields that change. If they have an `outcome`, the message or rectification is closed.
+    """
+    closed_at = tx.now if changes.get("outcome") else None
+    moved = replace(matter, status=step.to, sequence=matter.sequence + 1, changed_at=tx.now, closed_at=closed_at)
+    changed = _limited(tx, replace(moved, **changes), step)
+    store.save(tx.session, changed)
+    _enter(tx, changed, action, role, text)
+    return changed
+
+
+def share_limit(tx: Transaction, matter: Matter, merged: Matter) -> None:
+    """Give a matter the time limit of another one that will be settled together with it, if that one ends earlier or
+    has reached a later stage. Both must be locked."""
+    if merged.due_on is None:
+        return
+    due_on, stage = min(matter.due_on or merged.due_on, merged.due_on), max(matter.due_stage, merged.due_stage)
+    if (due_on, stage) != (matter.due_on, matter.due_stage):
+        step = Step((), matter.status, (), keeps_limit=True)
+        store.save(tx.session, _limited(tx, replace(matter, due_on=due_on, due_stage=stage), step))
+
+
+def put_off_limit(tx: Transaction, matter: Matter, due_on: date) -> None:
+    """Give a matter a later last day. Stages that the matter has reached, such as overdue, stay if they also hold for
+    the new day, so that nobody is told of them again. `matter` must be locked."""
+    if matter.due_on is None or due_on <= matter.due_on:
+        return
+    later = replace(matter, due_on=due_on, due_stage=0)
+    while later.due_stage < matter.due_stage and (at := _next_moment(tx, later, due_on)) and at <= tx.now:
+        later = replace(later, due_stage=later.due_stage + 1)
+    store.save(tx.session, _limited(tx, later, Step((), matter.status, (), keeps_limit=True)))
+
+
+def begin_limit(tx: Transaction, matter: Matter, step: Step) -> None:
+    """Start the time limit of a step that the platform takes. `matter` must be locked, and must not have a time limit
+    yet."""
+    store.save(tx.session, _limited(tx, matter, step))
+
+
+def reach_limit(tx: Transaction, due: Due) -> Matter | None:
+    """Save that the time limit of a citizen's message or a rectification after a bad rating has reached its next stage,
+    for example that it is overdue now. Schedule the stage after it.
+
+    Return None if the message or rectification does not exist or is closed, or if a new calendar has moved the limit.
+    """
+    matter = store.lock(tx.session, due.key)
+    if matter is None or matter.due_on is None or matter.closed_at is not None:
+        return None
+    due_on = _last_day(matter, due.data)
+    if is_outdated(tx.calendars, due.data):
+        matter, due_on = _moved(tx, matter, due.data)
+        moment = _next_moment(tx, matter, due_on)
+        if moment is None or moment > tx.now:
+            store.save(tx.session, matter)
+            _schedule_next(tx, matter, due_on, due.data)
+            return None
+    reached = replace(matter, due_stage=matter.due_stage + 1, sequence=matter.sequence + 1, changed_at=tx.now)
+    store.save(tx.session, reached)
+    _enter(tx, reached, "limit", "system", None)
+    _schedule_next(tx, reached, due_on, due.data)
+    return reached
+
+
+def count_anew(tx: Transaction, kind: str, due: Due) -> None:
+    """Calculate the last day of a time limit again, because the calendar has changed. `due` is the scheduled event of
+    the limit's next stage.
+
+    Nobody gets a message about it. People who wait for an answer were told that the page of their message or rating
+    shows the last day.
+    """
+    lock(tx, kind, due.key)
+
+
+def _moved(tx: Transaction, matter: Matter, data: dict[str, Any]) -> tuple[Matter, date]:
+    """Use the new calendar to calculate the last day for a citizen's message, or for a rectification after a bad
+    rating. Return the changed object and the last day. This day is returned separately, because the object may hide it
+    (`UNTOLD`)."""
+    before, is_of_asker = _last_day(matter, data), matter.status == ASKED
+    due_on = last_day(tx.calendars.of(matter.region), data, before, tx.today, may_move_back=not is_of_asker)
+    # the matter is no longer due soon, so it will be reported again when it is
+    stage = 0 if matter.due_stage == DUE_SOON and due_on > before else matter.due_stage
+    return replace(matter, due_on=UNTOLD if matter.due_on == UNTOLD else due_on, due_stage=stage), due_on
+
+
+def _last_day(matter: Matter, data: dict[str, Any]) -> date:
+    assert matter.due_on is not None  # noqa: S101 - the caller has checked
+    return date.fromisoformat(data["due_on"]) if "due_on" in data else matter.due_on
+
+
+def limit_of(kind: str) -> str:
+    """Return the name of the scheduled events with which the time limits of messages, or of rectifications after bad
+    ratings, are reached. `kind` says which of the two."""
+    return f"{kind}-limit"
+
+
+def _limited(tx: Transaction, matter: Matter, step: Step) -> Matter:
+    """Return a citizen's message or a rectification after a bad rating with the time limit that a step starts, and
+    schedule the first stage of this limit."""
+    if step.keeps_limit and matter.due_on == UNTOLD:
+        return matter
+    due_on, start = matter.due_on, tx.today
+    if step.keeps_limit:
+        # this limit is running already, so today is one of its days; count from yesterday, because a new calendar may
+        # still make today a day off
+        start -= timedelta(days=1)
+        days = 0 if due_on is None else count_days(tx.calendars.of(matter.region), start, due_on)
+    else:
+        days = getattr(tx.settings, step.days) if step.days and matter.closed_at is None else 0
+        due_on = tx.working_day(matter.region, days) if days else None
+        is_untold = due_on is not None and matter.is_anonymous and tx.actor.role == "citizen"
+        matter = replace(matter, due_on=UNTOLD if is_untold else due_on, due_stage=0)
+    scheduled_events.cancel(tx.session, limit_of(matter.kind), matter.id)
+    if due_on is not None:
+        _schedule_next(tx, matter, due_on, counted(tx.calendars, start, days))
+    return matter
+
+
+def _schedule_next(tx: Transaction, matter: Matter, due_on: date, data: dict[str, Any]) -> None:
+    """Schedule the next stage of a time limit, for example that it is due soon. `due_on` is its last day, and `data`
+    say how it was counted."""
+    at = _next_moment(tx, matter, due_on)
+    if at is not None:
+        # a limit of one day is not reported as due soon on the day on which it begins
+        at = max(at, end_of(tx.today)) if matter.due_stage == 0 else at
+        data = counted_again(tx.calendars, tx.calendars.of(matter.region), data, due_on, tx.today)
+        untold = {"due_on": due_on.isoformat()} if matter.due_on == UNTOLD else {}
+        scheduled_events.at(tx.session, at, limit_of(matter.kind), matter.id, data | untold)
+
+
+def _next_moment(tx: Transaction, matter: Matter, due_on: date) -> datetime | None:
+    calendar, settings = tx.calendars.of(matter.region), tx.settings
+    escalations = [each.days for each in settings.escalations]
+    return moment_of(matter.due_stage + 1, due_on, calendar, settings.due_soon_days, escalations)
+
+
+def _is_by_staff(tx: Transaction, matter: Matter) -> bool:
+    return bool(tx.actor.roles) and matter.asker != tx.actor.subject
+
+
+def _enter(tx: Transaction, matter: Matter, action: str, role: str, text: str | None) -> None:
+    is_staff = _is_by_staff(tx, matter)
+    entry = Entry(
+        sequence=matter.sequence,
+        at=tx.now,
+        action=action,
+        role=role,
+        department=tx.actor.department if is_staff else None,
+        # whoever acts for the person who asks has typed the text for them
+        actor=tx.actor.subject if is_staff else tx.actor.act,
+        text=text,
+    )
+    store.add_entry(tx.session, matter.id, entry)

@@ -1,0 +1,50 @@
+"""Saves the names of officers, so that lists can show them to colleagues in the same department.
+
+Another service keeps the accounts, so an officer's name is saved when a call of theirs brings it along.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.pipelining import with_next
+from services.rating.tickets.domain import Matter
+from services.rating.transaction import Transaction
+
+MAX_NAME: Final = 60
+
+# writes nothing if the same name is saved already
+_SAVE = with_next(
+    text(
+        """
+    INSERT INTO matter_staff (subject, department, name)
+    SELECT :subject, :department, :name
+    WHERE NOT EXISTS (
+        SELECT FROM matter_staff WHERE subject = :subject AND department = :department AND name = :name
+    )
+    ON CONFLICT (subject) DO UPDATE SET department = excluded.department, name = excluded.name
+    """
+    )
+)
+_NAMES = text("SELECT subject, name FROM matter_staff WHERE subject = ANY (:subjects) AND department = :department")
+
+
+def save_name(tx: Transaction, name: str | None) -> None:
+    """Save the name of the officer who makes this call, so that their colleagues can see it in lists. Do nothing
+    without a `name`."""
+    if name:
+        values = {"subject": tx.actor.subject, "department": tx.actor.department, "name": name[:MAX_NAME]}
+        tx.session.execute(_SAVE, values)
+
+
+def names_of(tx: Transaction, matters: Iterable[Matter]) -> dict[str, str]:
+    """Return the names of the officer's colleagues to whom work is assigned, by their accounts. `matters` are citizens'
+    messages, or rectifications after bad ratings. Names that are not known yet are left out."""
+    others = {matter.handler for matter in matters} - {None, tx.actor.subject}
+    if not others:
+        return {}
+    rows = tx.session.execute(_NAMES, {"subjects": list(others), "department": tx.actor.department})
+    return {row.subject: row.name for row in rows}

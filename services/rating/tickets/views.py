@@ -1,0 +1,63 @@
+"""Converts citizens' messages and rectifications after bad ratings to plain JSON, with times in UTC. Only staff see who
+has asked, and only if that was under a name."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from typing import Any
+
+from contracts.actors import Actor
+from services.rating.tickets.domain import DUE_SOON, OVERDUE, Entry, Matter
+
+
+def matter_view(matter: Matter, actor: Actor) -> dict[str, Any]:
+    """Return the data of a citizen's message or a rectification after a bad rating that is the same for everybody who
+    may open it."""
+    return {
+        "id": matter.id,
+        "topic": matter.topic,
+        "status": matter.status,
+        "department": matter.department,
+        "region": matter.region,
+        "item": matter.item,
+        "hall": matter.hall,
+        "window": matter.window,
+        "case": matter.number,
+        "is_anonymous": matter.is_anonymous,
+        "is_mine": matter.handler is not None and matter.handler == actor.subject,
+        "is_assigned": matter.handler is not None,
+        "due_on": matter.last_day.isoformat() if matter.last_day else None,
+        "due_state": _due_state(matter),
+        "outcome": matter.outcome,
+        "created_at": time_view(matter.created_at),
+        "changed_at": time_view(matter.changed_at),
+        "closed_at": time_view(matter.closed_at) if matter.closed_at else None,
+    }
+
+
+def entry_view(entry: Entry) -> dict[str, Any]:
+    """Return an entry in the history of a citizen's message or a rectification after a bad rating as plain JSON. It
+    names the department that acted, but never the officer."""
+    view = {
+        "sequence": entry.sequence,
+        "at": time_view(entry.at),
+        "action": entry.action,
+        "role": entry.role,
+        "department": entry.department,
+        "text": entry.text,
+    }
+    return view | {"typed_by": "clerk"} if entry.is_typed_by_clerk else view
+
+
+def time_view(at: datetime) -> str:
+    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
+
+
+def _due_state(matter: Matter) -> str:
+    """Return how urgent a citizen's message or a rectification after a bad rating is, as lists show it: `none`,
+    `running`, `due_soon`, `overdue` or `escalated`."""
+    if matter.due_on is None:
+        return "none"
+    if matter.due_stage > OVERDUE:
+        return "escalated"
+    return {0: "running", DUE_SOON: "due_soon", OVERDUE: "overdue"}[matter.due_stage]

@@ -1,0 +1,80 @@
+"""Groups at night what people have said in the month. If this fails, the groups of the night before stay, with their
+date, and it is tried again.
+
+Anonymous ratings are detached earlier in the night, so they count here when the department can read them.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any, Final
+
+from chassis.db import deduplication
+from chassis.domain.masking import mask
+from chassis.domain.working_days import day_of
+from services.rating.statistics.validation import MONTHS, before
+from services.rating.topics import store
+from services.rating.topics.grouping import FEWEST, group
+from services.rating.transaction import Transaction
+
+log = logging.getLogger(__name__)
+
+_HOUR: Final = timedelta(hours=4)
+"""The hour of the night at which the daily grouping begins."""
+_LATE_DAYS: Final = 3
+"""On how many days of the next month a month is grouped again. Ratings of its last day can be changed for a day, and
+nightly work may be late."""
+TEXTS_AT_ONCE: Final = 2_000
+"""How many texts are masked by one process, which has a time limit. A large city has many more in a month."""
+_TRY_AGAIN: Final = timedelta(minutes=30)
+
+Open = Callable[[], AbstractContextManager[Transaction]]
+Apart = Callable[..., Any]
+"""Runs a function in a real thread, so that other work of this process continues (`Service.offload`)."""
+
+
+def group_due(open_transaction: Open, apart: Apart) -> None:
+    """Group the texts of the months that are due, the newest month first. The first time, these are the last thirteen.
+    If several replicas do this at once, each takes other months."""
+    while True:
+        with open_transaction() as tx:
+            day = day_of(tx.now - _HOUR)
+            month = _claim(tx, day)
+        if month is None:
+            return
+        group_month(open_transaction, apart, month, day)
+
+
+def group_month(open_transaction: Open, apart: Apart, month: date, day: date) -> None:
+    """Group what people have said in a month. `day` is the day for which this is done."""
+    with open_transaction() as tx:
+        said = store.list_said(tx.session, month)
+        fewest = max(FEWEST, tx.settings.figures_smallest_count)
+    # outside of a transaction, because it starts a process and waits for it
+    written = [place for place, each in enumerate(said) if each.text]
+    for first in range(0, len(written), TEXTS_AT_ONCE):
+        places = written[first : first + TEXTS_AT_ONCE]
+        for place, masked in zip(places, mask([said[place].text or "" for place in places]), strict=True):
+            said[place] = replace(said[place], masked=masked.text, nouns=masked.nouns)
+    groups = apart(group, said, fewest)
+    with open_transaction() as tx:
+        store.save(tx.session, month, day, groups)
+    log.info("grouped what people said in %s: %s texts, %s groups", f"{month:%Y-%m}", len(written), len(groups))
+
+
+def _claim(tx: Transaction, day: date) -> date | None:
+    """Return the newest month that is not grouped yet for this `day`, and that nobody else works on."""
+    present = day.replace(day=1)
+    done = store.list_months(tx.session, before(present, MONTHS))
+    for back in range(MONTHS + 1):
+        month = before(present, back)
+        last = min(day, before(month, -1) + timedelta(days=_LATE_DAYS - 1))
+        if month not in done or done[month] < last:
+            key = deduplication.key_of("said", month.isoformat(), day.isoformat())
+            if deduplication.claim(tx.session, [key], _TRY_AGAIN, tx.now):
+                return month
+    return None

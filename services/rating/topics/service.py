@@ -1,0 +1,17 @@
+"""The entrypoints for what many people say in ratings and messages."""
+
+from __future__ import annotations
+
+from chassis.runtime.timer import timer
+from services.rating.base import RatingBase, rpc_in_transaction
+from services.rating.topics import nightly_job, queries
+
+
+class SayingEntrypoints(RatingBase):
+    get_said = rpc_in_transaction(queries.get_said)
+    list_said = rpc_in_transaction(queries.list_said)
+
+    @timer(interval=300)
+    def group_what_is_said(self) -> None:
+        """Group what people have said, once a night."""
+        nightly_job.group_due(self.transaction, self.offload)

@@ -1,0 +1,83 @@
+"""Reads the ratings and messages behind a group, for officers who may read each of them anyway."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Final
+
+from sqlalchemy import text
+
+from chassis.domain.working_days import day_of
+from contracts.regions import is_competent
+from services.rating import access_log
+from services.rating.domain import may_see
+from services.rating.tickets.domain import Matter, parties_of
+from services.rating.tickets.store import load_all
+from services.rating.topics.grouping import MESSAGES
+from services.rating.transaction import Transaction
+
+_RATINGS: Final = text(
+    """
+    SELECT number AS id, number, department, region, applicant, item, score, reasons, comment, rated_at,
+        CAST(NULL AS date) AS month
+    FROM ratings WHERE number = ANY (:ids) AND score IS NOT NULL
+    UNION ALL
+    SELECT number || '-' || encounter, number, department, region, applicant, item, score, reasons, comment, rated_at,
+        NULL
+    FROM encounter_ratings JOIN encounters USING (number)
+    WHERE encounter = encounters.sequence AND number = ANY (:numbers) AND number || '-' || encounter = ANY (:ids)
+    UNION ALL
+    SELECT id, NULL, department, region, NULL, item, score, reasons, comment, NULL, month
+    FROM anonymous_ratings WHERE id = ANY (:ids)
+    """
+)
+_TEXTS: Final = text("SELECT matter, text FROM matter_entries WHERE matter = ANY (:ids) AND sequence = 1")
+
+
+def read(tx: Transaction, about: str, ids: Sequence[str]) -> list[dict[str, Any]]:
+    """Return these ratings or messages in this order, without those that the actor may not read. Those that people gave
+    under their name are reported to the access log."""
+    found = _read_messages(tx, ids) if about == MESSAGES else _read_ratings(tx, ids)
+    return [found[each] for each in ids if each in found]
+
+
+def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
+    numbers = [each.rpartition("-")[0] for each in ids]
+    rows = [
+        row
+        for row in tx.session.execute(_RATINGS, {"ids": list(ids), "numbers": numbers})
+        if is_competent(tx.actor, row.department, row.region)
+        and (row.applicant is None or may_see(tx.actor, row.department, row.region, row.applicant))
+    ]
+    access_log.note_ratings(tx, [(row.number, row.applicant) for row in rows if row.applicant is not None])
+    return {
+        row.id: {
+            "id": row.id,
+            "case": row.number,
+            "item": row.item,
+            "score": row.score,
+            "reasons": list(row.reasons),
+            "text": row.comment,
+            # the day of an anonymous rating is not known
+            "day": day_of(row.rated_at).isoformat() if row.rated_at else None,
+            "month": f"{row.month or day_of(row.rated_at):%Y-%m}",
+        }
+        for row in rows
+    }
+
+
+def _read_messages(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
+    readable: list[Matter] = [matter for matter in load_all(tx.session, ids) if parties_of(tx.actor, matter)]
+    rows = tx.session.execute(_TEXTS, {"ids": [matter.id for matter in readable]})
+    texts = {row.matter: row.text for row in rows}
+    access_log.note_messages(tx, readable)
+    return {
+        matter.id: {
+            "id": matter.id,
+            "kind": matter.topic,
+            "text": texts[matter.id],
+            "day": day_of(matter.created_at).isoformat(),
+            "month": f"{day_of(matter.created_at):%Y-%m}",
+        }
+        for matter in readable
+    }
