@@ -49,7 +49,7 @@ from bench.support import cpu_contention
 from bench.support.results_table import Figure, Table
 from onehall.local.platform import Platform
 from onehall.local.state import State
-from tests.platforms import fresh
+from tests.support.servers.platforms import fresh
 
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 11_000
 

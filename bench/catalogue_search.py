@@ -21,9 +21,9 @@ from services.cases.catalogue.data_import import item_lists
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.validation import proofs
 from services.cases.catalogue.validation.proofs import ProofGraph
-from tests.official_lists import as_csv, rows
-from tests.processes import wait_until
-from tests.proof_graphs import crossed, ring
+from tests.support.factories.official_lists import as_csv, rows
+from tests.support.factories.proof_graphs import crossed, ring
+from tests.support.servers.processes import wait_until
 
 REAL_LIST = Path("../shared/data/service-items-guangan.csv")
 MADE = 1_135

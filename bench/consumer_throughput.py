@@ -23,7 +23,7 @@ from contracts import topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseAccepted, CaseEvent, CaseSubmitted
 from onehall.local.platform import Platform
-from tests.processes import SLOW, wait_until
+from tests.support.servers.processes import SLOW, wait_until
 
 CASES, STEPS = 1_500, 2
 EVENTS = CASES * STEPS

@@ -21,8 +21,8 @@ from bench.support.filings import filing, prepare
 from bench.support.http_load import send_at
 from contracts.topology import subscription_queue
 from onehall.local.platform import Platform
-from tests.people import department
-from tests.processes import SLOW, running, wait_until
+from tests.support.factories.demo_users import department
+from tests.support.servers.processes import SLOW, running, wait_until
 
 SUBSCRIPTIONS = "/api/v1/subscriptions"
 

@@ -26,8 +26,8 @@ from cli.demo.stories import PASSWORD
 from onehall.local import database
 from onehall.local.platform import Platform
 from services.cases.case_number import is_case_number
-from tests.platforms import fresh
-from tests.processes import wait_until
+from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import wait_until
 
 FEW, MANY = 10_000, 1_000_000
 AIMS = {

@@ -18,7 +18,7 @@ from cli.demo.oidc_client import authorize
 from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
 from services.identity import password_hashing
-from tests.people import APP
+from tests.support.factories.demo_users import APP
 
 CONNECTIONS = 16
 LOGINS = 600

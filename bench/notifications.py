@@ -30,8 +30,8 @@ from services.identity.transaction import Call, Configuration
 from services.notify.channels.base import Message
 from services.notify.channels.mail_mime import compose
 from services.notify.rendering import Text
-from tests.people import People
-from tests.processes import wait_until
+from tests.support.factories.demo_users import People
+from tests.support.servers.processes import wait_until
 
 MAILS = 2_000
 SINGLE = 30

@@ -25,7 +25,7 @@ from onehall.local import database
 from onehall.local.platform import Platform
 from services.rating.encounters import closed_cases
 from services.rating.statistics import counters, queries
-from tests.rating_transactions import rating_transaction
+from tests.support.rating.transactions import rating_transaction
 
 FEW, MANY = 1_000, 1_000_000
 ROUNDS = 300

@@ -28,7 +28,7 @@ from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import SignedIn
 from onehall.local import database
 from onehall.local.platform import Platform
-from tests.processes import SLOW, wait_until
+from tests.support.servers.processes import SLOW, wait_until
 
 EVENTS = 20_000
 ROUNDS = 3

@@ -22,7 +22,7 @@ from bench.support import seed_cases
 from bench.support.cpu_contention import none_else
 from onehall.local.backup import FILES_COMPARED, FILES_RESTORED, back_up, put_back
 from onehall.local.platform import Platform
-from tests.platforms import fresh
+from tests.support.servers.platforms import fresh
 
 SIZES = (10_000, 50_000, 200_000)
 CASES_OF_A_DOCUMENT = 10

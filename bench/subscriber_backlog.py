@@ -9,7 +9,7 @@ from __future__ import annotations
 from bench import event_latency
 from bench.capacity import Load
 from onehall.local.platform import Platform
-from tests.backlog import add_history, far_behind
+from tests.support.factories.subscriber_backlog import add_history, far_behind
 
 
 def measure(platform: Platform, load: Load) -> tuple[float, float]:

@@ -21,9 +21,9 @@ from bench.capacity import Load
 from bench.support.filings import filing, prepare
 from bench.support.http_load import send_at
 from onehall.local.platform import Platform
-from tests.endpoints import Answer, Endpoint, Received, listening
-from tests.people import department
-from tests.processes import wait_until
+from tests.support.factories.demo_users import department
+from tests.support.fakes.webhook_endpoint import Answer, Endpoint, Received, listening
+from tests.support.servers.processes import wait_until
 
 ENDPOINTS = 10
 SUBSCRIPTIONS = "/api/v1/subscriptions"

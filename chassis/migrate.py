@@ -88,7 +88,7 @@ def _newest(service: str) -> str:
 
 def create(service: str) -> None:
     """Create everything in a new database, in one transaction. `newest.sql` has the result of all migrations, and is
-    written by `tests/new_databases.py`. This takes a fraction of the time of the migrations, which would build and
+    written by `tests/schema_snapshots.py`. This takes a fraction of the time of the migrations, which would build and
     rebuild many tables."""
     with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
         cursor.execute(_WITHOUT_LIMITS)

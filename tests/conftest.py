@@ -14,12 +14,12 @@ import trustme
 from chassis.observability import dependency_health
 from onehall.local import broker, database
 from onehall.local.platform import Platform
-from tests import push_service
-from tests.browsers import SHARED
-from tests.people import People
-from tests.platforms import fresh
 from tests.sharding import ShardScheduling, number_of
+from tests.support.browsers.shared_browser import SHARED
+from tests.support.factories.demo_users import People
+from tests.support.fakes import push_service
 from tests.support.repository import ROOT
+from tests.support.servers.platforms import fresh
 
 # The examples are always the same. So the result of a property depends neither on how busy the machine is nor on the
 # day

@@ -1,7 +1,7 @@
 """Forces a run of `long` tests, which CI leaves out, when one of their inputs changes.
 
 A run in which all tests of a stamp pass writes the hash of the inputs to the stamp's file, which is committed.
-`tests/unit/test_stamps.py` fails while that file is stale. This module is a pytest plugin (`pyproject.toml`).
+`tests/unit/harness/test_stamps.py` fails while that file is stale. This module is a pytest plugin (`pyproject.toml`).
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ STAMPS = [
     Stamp(
         file="tests/contract/alerts.stamp",
         tests=("tests/contract/test_alerts.py",),
-        inputs=("deploy/prometheus/alerts.yml", "contracts/topology.py", "tests/nights_of_alerts.py"),
+        inputs=("deploy/prometheus/alerts.yml", "contracts/topology.py", "tests/support/factories/alert_metrics.py"),
     ),
     Stamp(
         file="tests/released/migrations.stamp",

@@ -1,8 +1,8 @@
 """Decorators that run a browser test in several variants: languages, with and without JavaScript, and sizes.
 
 CI runs one variant of each test, unless the decorator's name says otherwise. The other variants are marked `long`, so
-`make test-long` runs them. These also get the full accessibility check (`tests/accessibility.py`). That is why the
-variant of CI may be among them a second time.
+`make test-long` runs them. These also get the full accessibility check (`tests/support/checks/accessibility.py`). That
+is why the variant of CI may be among them a second time.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ from authlib.oauth2.rfc7636 import create_s256_code_challenge
 from bench.logins import VERIFIER
 from cli.demo.oidc_client import Client, authorize, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
-from tests.people import APP
+from tests.support.factories.demo_users import APP
 
 NEW_CITIZENS = tuple(f"bench-{number}" for number in range(14))
 CITIZENS = ("citizen", "citizen2", *NEW_CITIZENS)

@@ -20,7 +20,7 @@ from cli.demo.stories import ITEM, PASSWORD
 from contracts.id_numbers import with_check_digit
 from contracts.topology import port
 from onehall.local.platform import Platform
-from tests.processes import SLOW, wait_until
+from tests.support.servers.processes import SLOW, wait_until
 
 CONNECTIONS = 16
 ECHOES = 3_000

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from cli.demo.mailbox import read
 from onehall.local.state import State
-from tests.processes import wait_until
+from tests.support.servers.processes import wait_until
 
 LONGEST_WAIT = 300
 """The longest time to wait for the emails, in seconds."""

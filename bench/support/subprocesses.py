@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from onehall.local.platform import Platform
-from tests.processes import running
+from tests.support.servers.processes import running
 
 
 @contextmanager

@@ -1,6 +1,6 @@
 """Lists the channels on which people get messages, with the properties of each.
 
-SQL statements, texts and receipts use this list. For a new channel, `tests/unit/test_notify_channels.py` says what is
+SQL statements, texts and receipts use this list. For a new channel, `tests/unit/notify/test_channels.py` says what is
 still missing.
 
 Two kinds of channel are not in the list, because they have no address of a person: the group chats of staff, and the

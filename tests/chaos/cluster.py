@@ -15,8 +15,8 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from onehall.local.broker import find_program
-from tests.chaos import balancer
-from tests.processes import wait_until
+from tests.chaos import load_balancer
+from tests.support.servers.processes import wait_until
 
 SIZE = 3
 START_SECONDS = 180
@@ -177,5 +177,5 @@ def _ip(*arguments: str) -> str:
 @contextmanager
 def balanced(nodes: list[Node], port: int) -> Iterator[str]:
     """`user:password@host:port` of the cluster."""
-    with balancer.balanced([(node.address, port) for node in nodes]) as door:
+    with load_balancer.balanced([(node.address, port) for node in nodes]) as door:
         yield f"{USER}:{PASSWORD}@127.0.0.1:{door.port}"

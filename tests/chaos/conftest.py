@@ -13,15 +13,15 @@ import trustme
 from contracts import topology
 from onehall.local.platform import Platform
 from services.identity.demo import DEPARTMENTS
-from tests import push_service
 from tests.chaos.faults import await_all
 from tests.chaos.ports import SHARED_PORT
 from tests.chaos.subscribers import Heard, hooked, listening
 from tests.conftest import STATE
-from tests.endpoints import listening as endpoint_of
-from tests.ledger import Ledger
-from tests.people import People
-from tests.platforms import fresh
+from tests.support.checks.ledger import Ledger
+from tests.support.factories.demo_users import People
+from tests.support.fakes import push_service
+from tests.support.fakes.webhook_endpoint import listening as endpoint_of
+from tests.support.servers.platforms import fresh
 
 HERE = Path(__file__).parent
 

@@ -17,7 +17,7 @@ from onehall.local import broker, health_check
 from onehall.local.broker_binaries import find_program
 from onehall.local.platform import Platform
 from onehall.local.supervisor_config import Program
-from tests.processes import Failpoint, running, wait_until
+from tests.support.servers.processes import Failpoint, running, wait_until
 
 OURS = [process.name for process in topology.processes()]
 

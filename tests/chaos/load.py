@@ -12,8 +12,8 @@ from itertools import cycle
 
 import httpx2
 
-from tests.people import People
-from tests.processes import SLOW, wait_until
+from tests.support.factories.demo_users import People
+from tests.support.servers.processes import SLOW, wait_until
 
 ITEMS = {"residence-permit": "officer", "sole-trader": "officer2"}
 """Service item -> the officer of its department."""

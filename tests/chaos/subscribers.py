@@ -14,9 +14,9 @@ from chassis.messaging import broker_topology
 from cli.demo.stories import SECRET
 from contracts import topology
 from onehall.local.platform import Platform
-from tests.endpoints import Endpoint
-from tests.people import department as client_of
-from tests.processes import running, wait_until
+from tests.support.factories.demo_users import department as client_of
+from tests.support.fakes.webhook_endpoint import Endpoint
+from tests.support.servers.processes import running, wait_until
 
 Heard = Callable[[], list[dict[str, Any]]]
 """The events that somebody has heard so far, in order; what came again by its id is there once for a webhook."""

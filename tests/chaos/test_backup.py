@@ -19,11 +19,11 @@ from onehall.local.platform import Platform
 from tests.chaos.load import under_load
 from tests.chaos.ports import OWN_PORT
 from tests.conftest import STATE
-from tests.ledger import Ledger
-from tests.people import People
-from tests.platforms import fresh
-from tests.processes import wait_until
-from tests.unit.files import picture
+from tests.support.checks.ledger import Ledger
+from tests.support.factories.demo_users import People
+from tests.support.factories.sample_files import picture
+from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.long
 COMMAND_SECONDS = 300

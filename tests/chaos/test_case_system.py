@@ -12,9 +12,9 @@ import pytest
 
 from onehall.local.platform import Platform
 from tests.chaos.faults import await_all, kill_one
-from tests.people import People
-from tests.processes import wait_until
-from tests.sample_system import ITEM, assign, working
+from tests.support.factories.demo_users import People
+from tests.support.fakes.sample_case_system import ITEM, assign, working
+from tests.support.servers.processes import wait_until
 
 CASES, KILLS = 1_000, 50
 ALSO_KILLED = ("cases", "gateway")

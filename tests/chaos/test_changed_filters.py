@@ -8,8 +8,8 @@ from contracts import filters, topology
 from tests.chaos.faults import await_all, in_place_of
 from tests.chaos.load import under_load
 from tests.chaos.subscribers import listening
-from tests.people import department as client_of
-from tests.processes import Failpoint, wait_until
+from tests.support.factories.demo_users import department as client_of
+from tests.support.servers.processes import Failpoint, wait_until
 
 pytestmark = pytest.mark.long
 

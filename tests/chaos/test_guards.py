@@ -6,10 +6,10 @@ from contextlib import contextmanager
 
 import pytest
 
-from tests.chaos.altered import POISONED
+from tests.chaos.fault_injected_service import POISONED
 from tests.chaos.faults import beside, frozen, in_place_of, let_queues_be_written
-from tests.command_line import run_command
-from tests.processes import Failpoint, kill, running, wait_until
+from tests.support.servers.command_line import run_command
+from tests.support.servers.processes import Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -59,7 +59,7 @@ def test_a_change_whose_consumer_was_killed_before_its_ack_counts_once(platform,
 
 @pytest.mark.long
 def test_without_the_inbox_it_counts_twice(platform, people, tmp_path):
-    module = ["tests.chaos.altered", "cases", "without-inbox"]
+    module = ["tests.chaos.fault_injected_service", "cases", "without-inbox"]
     _, changes = change_a_rating_and_kill_the_consumer_before_its_ack(platform, people, module, tmp_path, times=2)
     assert changes > 1
 
@@ -72,7 +72,7 @@ def a_poisoned_acceptance(platform, people, ledger, folder, *changes):
     """A case whose acceptance is a dead letter, closed by now, and one beside it that went through."""
     poison = folder / "poisoned"
     poison.write_text("")
-    module = ["tests.chaos.altered", "notify", *changes, "poisoned"]
+    module = ["tests.chaos.fault_injected_service", "notify", *changes, "poisoned"]
     with in_place_of(platform, "notify", module, **{POISONED: str(poison)}):
         number, other = people.file_until_answered(), people.file_until_answered()
         poison.write_text(number)

@@ -25,9 +25,9 @@ from tests.chaos.faults import (
     stopped,
 )
 from tests.chaos.load import HONEST, under_load
-from tests.mails import mails_of
-from tests.people import department
-from tests.processes import Failpoint, kill, running, wait_until
+from tests.support.checks.mails import mails_of
+from tests.support.factories.demo_users import department
+from tests.support.servers.processes import Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from chassis.relay.stuck_queues import STUCK_SECONDS
 from contracts import topology
 from tests.chaos.faults import let_queues_be_written, programs_of, stopped
 from tests.chaos.load import under_load
-from tests.processes import SLOW, wait_until
+from tests.support.servers.processes import SLOW, wait_until
 
 pytestmark = pytest.mark.long
 

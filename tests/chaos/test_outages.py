@@ -21,8 +21,8 @@ from contracts.events import CaseSubmitted
 from onehall.local import health_check
 from tests.chaos.faults import frozen, last, let_queues_be_written, memory_alarm, pids, readiness, stopped
 from tests.chaos.load import HONEST, under_load
-from tests.people import APP
-from tests.processes import wait_until
+from tests.support.factories.demo_users import APP
+from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
 

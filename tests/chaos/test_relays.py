@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.chaos.faults import beside, in_place_of, stopped
-from tests.processes import SLOW, Failpoint, kill, running, wait_until
+from tests.support.servers.processes import SLOW, Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.long
 def test_transactions_that_commit_in_reverse_order_of_their_ids_are_both_published(platform, people, ledger, tmp_path):
     failpoint = Failpoint("outbox.added", tmp_path)
-    module = ["tests.chaos.altered", "cases", "slow-to-commit"]
+    module = ["tests.chaos.fault_injected_service", "cases", "slow-to-commit"]
     people.example("residence-permit")
     citizen = people.sign_in("citizen")
     with ThreadPoolExecutor(1) as asking, in_place_of(platform, "cases", module, failpoint) as first:

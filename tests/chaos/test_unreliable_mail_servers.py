@@ -15,7 +15,7 @@ from services.notify.deliveries import NEWS
 from services.notify.domain import MAIL
 from services.notify.sender.content_lookup import News
 from services.notify.sender.retry_policy import MOST_UNANSWERED
-from tests.post_office import Directory, MailServer, Office
+from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 
 MAILS = 10_000
 SEED = 7

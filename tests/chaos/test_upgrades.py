@@ -11,17 +11,17 @@ import pytest
 from bench.released.versions import RELEASED
 from contracts import topology
 from tests.chaos import upgrade_order
-from tests.chaos.rolling import REPLICAS, Rolling, has_history_of, released, today
-from tests.chaos.steady import Steady
+from tests.chaos.rolling_upgrade import REPLICAS, Rolling, has_history_of, released, today
+from tests.chaos.steady_load import Steady
 from tests.chaos.subscribers import hooked, listening
-from tests.command_line import run_command
 from tests.conftest import PORT, STATE
-from tests.endpoints import listening as endpoint_of
-from tests.ledger import Ledger
-from tests.mails import mails_of
-from tests.people import People
-from tests.platforms import fresh
-from tests.processes import wait_until
+from tests.support.checks.ledger import Ledger
+from tests.support.checks.mails import mails_of
+from tests.support.factories.demo_users import People
+from tests.support.fakes.webhook_endpoint import listening as endpoint_of
+from tests.support.servers.command_line import run_command
+from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

@@ -11,8 +11,7 @@ import pytest
 from contracts.topology import processes, publishers
 from deploy.check import prometheus
 from onehall.local.state import ROOT
-from tests.debian_servers import require_command
-from tests.nights_of_alerts import (
+from tests.support.factories.alert_metrics import (
     BEGIN,
     MINUTES,
     Night,
@@ -26,6 +25,7 @@ from tests.nights_of_alerts import (
     steps,
     without,
 )
+from tests.support.servers.debian_servers import require_command
 
 RULES = ROOT / "deploy" / "prometheus" / "alerts.yml"
 QUEUE = "dept.parks.all"

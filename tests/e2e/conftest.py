@@ -15,12 +15,12 @@ import pytest
 from playwright.sync_api import expect
 
 from onehall.local.platform import Platform
-from tests import accessibility
-from tests.command_line import run_command
-from tests.new_citizens import CITIZENS, replace_citizens
-from tests.people import People
-from tests.processes import SLOW
-from tests.strangers import Person
+from tests.support.checks import accessibility
+from tests.support.factories.demo_users import People
+from tests.support.factories.fresh_accounts import CITIZENS, replace_citizens
+from tests.support.servers.command_line import run_command
+from tests.support.servers.processes import SLOW
+from tests.support.servers.third_party_clients import Person
 
 expect.set_options(timeout=SLOW * 1000)
 

@@ -8,8 +8,8 @@ import pytest
 from cli.demo import rating_story, texts
 from cli.demo.joint_case_story import CARD, INSURANCE, REGISTRATION
 from cli.demo.stories import EXPECTED, LOOKS, play_bad_rating, play_departments, play_story
-from tests.nights import let_night_come
-from tests.processes import wait_until
+from tests.support.rating.nightly_jobs import let_night_come
+from tests.support.servers.processes import wait_until
 
 
 @pytest.fixture(scope="module")

@@ -17,14 +17,14 @@ from argon2 import PasswordHasher
 from chassis.db.database import Database
 from onehall.local.platform import Platform
 from services.identity import password_hashing
-from tests import lasting_writes
-from tests.endpoints import Endpoint, listening
-from tests.integration import identity_driver
-from tests.integration.identity_driver import Driver
-from tests.integration.isolation import Isolation
-from tests.integration.shared_process import SharedProcess
-from tests.integration.subscribing import Proxy, Queue
-from tests.webhooks import Hooks
+from tests.support.checks import rollback_leaks
+from tests.support.factories.webhooks import Hooks
+from tests.support.fakes.webhook_endpoint import Endpoint, listening
+from tests.support.identity import oauth_driver
+from tests.support.identity.oauth_driver import Driver
+from tests.support.messaging.department_broker import Proxy, Queue
+from tests.support.servers.isolation import Isolation
+from tests.support.servers.shared_process import SharedProcess
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -68,7 +68,7 @@ def no_connections_left(request: pytest.FixtureRequest) -> Iterator[None]:
 
 @pytest.fixture(scope="module", autouse=True)
 def reads_that_may_not_write() -> Iterator[None]:
-    with lasting_writes.refused():
+    with rollback_leaks.refused():
         yield
 
 
@@ -76,7 +76,7 @@ def reads_that_may_not_write() -> Iterator[None]:
 def no_lasting_writes() -> Iterator[None]:
     """Fail if a statement has written something that a rollback would have kept."""
     yield
-    lasting_writes.require_none()
+    rollback_leaks.require_none()
 
 
 ISOLATION = pytest.StashKey[Isolation]()
@@ -139,7 +139,7 @@ rating_database = database_of("rating")
 @pytest.fixture(scope="module")
 def seeded(identity_database: Database) -> Database:
     """The database of `identity`, with the demo's accounts and clients."""
-    identity_driver.seed(identity_database)
+    oauth_driver.seed(identity_database)
     return identity_database
 
 

@@ -16,8 +16,8 @@ import pytest
 import yaml
 from joserfc.jwk import ECKey
 
-from tests.debian_servers import free_port
-from tests.processes import wait_until
+from tests.support.servers.debian_servers import free_port
+from tests.support.servers.processes import wait_until
 
 PACKAGES = ("kubernetes-server", "kubernetes-client", "etcd")
 """The packages of conda-forge that have the programs."""

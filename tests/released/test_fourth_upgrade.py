@@ -14,10 +14,10 @@ import pytest
 
 from contracts import topology
 from contracts.release import VERSION, commit
-from tests.command_line import call_command, run_command
-from tests.ledger import Ledger
-from tests.people import APP, People
-from tests.released.stored import require_own_services, upgraded
+from tests.released.release_data import require_own_services, upgraded
+from tests.support.checks.ledger import Ledger
+from tests.support.factories.demo_users import APP, People
+from tests.support.servers.command_line import call_command, run_command
 
 pytestmark = pytest.mark.slow
 

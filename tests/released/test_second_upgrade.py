@@ -1,7 +1,8 @@
 """Today's platform opens everything that the second release has stored: the cases of `make demo`, a message, a draft,
 and ratings.
 
-The anonymous ratings of that release are as anonymous as today's (`tests/integration/test_former_anonymity.py`).
+The anonymous ratings of that release are as anonymous as today's
+(`tests/integration/rating/test_anonymity_migration.py`).
 """
 
 from __future__ import annotations
@@ -11,9 +12,9 @@ from contextlib import closing
 import psycopg2
 import pytest
 
-from tests.command_line import run_command
-from tests.people import People
-from tests.released.stored import require_own_services, upgraded
+from tests.released.release_data import require_own_services, upgraded
+from tests.support.factories.demo_users import People
+from tests.support.servers.command_line import run_command
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

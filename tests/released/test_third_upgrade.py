@@ -6,9 +6,9 @@ from __future__ import annotations
 import httpx2
 import pytest
 
-from tests.command_line import run_command
-from tests.people import People
-from tests.released.stored import require_own_services, upgraded
+from tests.released.release_data import require_own_services, upgraded
+from tests.support.factories.demo_users import People
+from tests.support.servers.command_line import run_command
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

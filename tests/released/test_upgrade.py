@@ -13,9 +13,9 @@ import pytest
 from chassis.migrate import migrate
 from contracts.topology import SERVICES
 from onehall.local import database
-from tests.command_line import run_command
-from tests.people import People
-from tests.released.stored import require_own_services, upgraded
+from tests.released.release_data import require_own_services, upgraded
+from tests.support.factories.demo_users import People
+from tests.support.servers.command_line import run_command
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

@@ -24,8 +24,8 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents import queries as documents
 from services.cases.drafts import commands as drafts
 from services.cases.transaction import Transaction
-from tests.transactions import opened
-from tests.unit.gateway_fakes import FakeRpc, bearer, make_door
+from tests.support.cases.transactions import opened
+from tests.support.gateway.fakes import FakeRpc, bearer, make_door
 
 ITEM = "elderly-card"
 

@@ -10,7 +10,7 @@ from services.cases import commands
 from services.cases.application import Application
 from services.cases.results import commands as results
 from services.cases.results import queries
-from tests.transactions import SHIPPED, opened
+from tests.support.cases.transactions import SHIPPED, opened
 
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 SUPERVISOR = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")

@@ -16,7 +16,7 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.evidence import applicant_decisions, consent, queries
 from services.cases.evidence import commands as evidence
 from services.cases.evidence.case_events import LIMIT
-from tests.transactions import ID_NUMBER, transaction
+from tests.support.cases.transactions import ID_NUMBER, transaction
 
 CATALOGUE = shipped()
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)

@@ -15,7 +15,7 @@ from services.cases.evidence import commands as evidence
 from services.cases.evidence import queries as evidence_queries
 from services.cases.workflow.permissions import ANY_VERSION
 from tests.support.cases.shared_evidence import CATALOGUE, DOCUMENT, NOW, REGISTRATION, SAYS, SOURCE, Birth
-from tests.transactions import ID_NUMBER, opened, transaction
+from tests.support.cases.transactions import ID_NUMBER, opened, transaction
 
 ELDER, YOUNGER = "Z510000001", "Z510000002"
 BROTHER = SAYS | {"certificate_number": ELDER, "child_name": "陈平平", "child_birth_date": "2022-01-05"}

@@ -15,7 +15,7 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint import queries as joint_queries
-from tests.transactions import transaction
+from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)

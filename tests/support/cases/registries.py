@@ -31,9 +31,9 @@ from services.cases.sources import agreement_commands
 from services.cases.sources import commands as sources
 from services.cases.sources.agreements import Terms
 from services.cases.sources.tables import registry_questions
-from tests.processes import SLOW
-from tests.seals import SEALS
-from tests.transactions import ID_NUMBER, opened, transaction
+from tests.support.cases.transactions import ID_NUMBER, opened, transaction
+from tests.support.factories.encryption_keys import SEALS
+from tests.support.servers.processes import SLOW
 
 CATALOGUE = shipped()
 HOSPITAL, DOCUMENT = "city-hospital", "birth-certificate"

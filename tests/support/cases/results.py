@@ -16,8 +16,8 @@ from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
 from services.cases.results import commands as commands_of_results
 from services.cases.results import queries, store
 from services.cases.results.rate_limits import ResultKeys
-from tests.seals import KEY, RESULTS
-from tests.transactions import transaction
+from tests.support.cases.transactions import transaction
+from tests.support.factories.encryption_keys import KEY, RESULTS
 
 CATALOGUE = shipped()
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)

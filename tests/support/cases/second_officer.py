@@ -11,8 +11,8 @@ from services.cases.application import Application
 from services.cases.results import commands as results
 from services.cases.results import queries as result_queries
 from services.cases.results.rate_limits import ResultKeys
-from tests.seals import KEY
-from tests.transactions import SHIPPED, transaction
+from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.factories.encryption_keys import KEY
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 LATER = NOW + timedelta(minutes=11)

@@ -23,7 +23,7 @@ from services.cases.joint import commands as joint_commands
 from services.cases.joint_parts import store as joint_cases
 from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
-from tests.transactions import ID_NUMBER, transaction
+from tests.support.cases.transactions import ID_NUMBER, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 REGISTRATION, INSURANCE, CARD = PARTS = "birth-registration", "newborn-insurance", "newborn-social-card"

@@ -16,7 +16,7 @@ from services.cases.application import Application
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.reports.statistics import queries, store
-from tests.transactions import transaction
+from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
 NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)

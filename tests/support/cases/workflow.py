@@ -17,7 +17,7 @@ from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
 from services.cases.workflow.deadlines import RULES
-from tests.transactions import transaction
+from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.statements import counting
+from tests.support.checks.sql_counter import counting
 
-# The lists whose SQL statements are counted outside `tests/integration/test_lists_cost.py`
+# The lists whose SQL statements are counted outside `tests/integration/cross_service/test_list_query_cost.py`
 OVERVIEW_LISTS = {"list_by_state", "list_declined_offers"}
 STANDARD_TEXT_LISTS = {"list_standard_texts"}
 NOTIFY_LISTS = {

@@ -7,8 +7,8 @@ import io
 from PIL import Image
 from playwright.sync_api import Page
 
-from tests.people import People
 from tests.support.e2e.pages import follow
+from tests.support.factories.demo_users import People
 
 OFFICER = "officer2"
 ITEM = "sole-trader"

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from services.cases.catalogue.yaml_loader import shipped
 from services.identity.demo import PARTICULARS
 from tests.support.e2e.pages import follow, open_signed_in, visiting, words_of
-from tests.unit.files import picture
+from tests.support.factories.sample_files import picture
 
 CARD = str(PARTICULARS["citizen2"].id_number)
 HOME, ITEM = "residence-permit", shipped().get("elderly-card")

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.accessibility import PHONE
-from tests.processes import SLOW, wait_until
+from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import QUICK, open_signed_in, speak
+from tests.support.servers.processes import SLOW, wait_until
 
 ITEM = "/app/items/residence-permit"
 KEPT_FORMS = """async () => {

@@ -19,7 +19,7 @@ from services.identity.identifiers import store as identifiers
 from services.identity.identifiers.domain import Particulars
 from services.identity.keys import Keys
 from services.identity.transaction import Call, Configuration
-from tests.id_numbers import new_id_number
+from tests.support.factories.id_numbers import new_id_number
 
 
 @dataclass(frozen=True)

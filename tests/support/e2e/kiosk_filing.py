@@ -7,8 +7,8 @@ from PIL import Image
 from playwright.sync_api import expect
 
 from gateway.web.qr_codes import drawn
-from tests.accessibility import PHONE
-from tests.processes import SLOW
+from tests.support.checks.accessibility import PHONE
+from tests.support.servers.processes import SLOW
 
 ITEM = "elderly-card"
 

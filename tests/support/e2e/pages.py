@@ -12,14 +12,14 @@ from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
 from cli.demo.stories import ITEM, PASSWORD
 from gateway.i18n import CATALOGUES, Catalogue
-from tests.accessibility import WIDE
-from tests.browsers import SHARED
-from tests.processes import SLOW, wait_until
+from tests.support.browsers.shared_browser import SHARED
+from tests.support.checks.accessibility import WIDE
+from tests.support.servers.processes import SLOW, wait_until
 
 AS_PAGE = {"Accept": "text/html"}
 QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36"
 """The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
-once: `test_first_moment.py` has browsers for which a page must be visible first."""
+once: `test_double_submit_guard.py` has browsers for which a page must be visible first."""
 
 say = CATALOGUES["en"]
 

@@ -9,11 +9,11 @@ from datetime import date
 from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
-from tests.id_numbers import new_id_number
-from tests.processes import wait_until
 from tests.support.e2e.pages import follow
 from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.servers.processes import wait_until
 
 
 def new_number(year: int) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from tests.sent_mails import mails
+from tests.support.checks.sent_mails import mails
 
 
 def sent_texts(state, number):

@@ -9,8 +9,8 @@ from contextlib import contextmanager
 import pytest
 
 from cli.demo.stories import PASSWORD
-from tests.command_line import run_command, standard_input
 from tests.support.e2e.pages import sign_in_unseen, visiting
+from tests.support.servers.command_line import run_command, standard_input
 
 
 @contextmanager

@@ -9,7 +9,7 @@ from typing import Any
 
 from gateway.api.authentication import SCOPES
 from gateway.app import create_app
-from tests.unit.gateway_fakes import FakeRpc, make_settings
+from tests.support.gateway.fakes import FakeRpc, make_settings
 
 EVERY_SCOPE = " ".join(SCOPES)
 FILING = {"item": "residence-permit", "form": {"full_name": "张三"}}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, make_door, make_token
+from tests.support.gateway.fakes import ITEM, Door, FakeRpc, make_door, make_token
 
 EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.id_numbers import with_check_digit
-from tests.unit.applicants import EN, KEY, Filled
-from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door, make_token
+from tests.support.gateway.applicant_client import EN, KEY, Filled
+from tests.support.gateway.fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door, make_token
 
 ANOTHER = with_check_digit("11010118900101001")
 FORM = f"/hall/visit/drafts/{KEY}/form"

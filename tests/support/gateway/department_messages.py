@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.rating.messages import domain
-from tests.unit.gateway_fakes import ITEM
+from tests.support.gateway.fakes import ITEM
 
 FOUND = {
     "items": [ITEM],

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from tests.support.gateway.fakes import CASE, EVIDENCE, FILE, ITEM, documents_of
 from tests.support.gateway.sessions import signed_in
-from tests.unit.gateway_fakes import CASE, EVIDENCE, FILE, ITEM, documents_of
 
 PERMIT = {"zh-Hans": "居住证", "zh-Hant": "居住證", "en": "Permit card"}
 DOCUMENT = {

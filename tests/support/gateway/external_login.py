@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import BASE, Door, FakeRpc, make_door
+from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door
 
 EN = {"Accept-Language": "en"}
 FORM = EN | {"Origin": BASE}

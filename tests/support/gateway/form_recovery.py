@@ -11,8 +11,8 @@ import httpx2
 
 from contracts.errors import NotFound, NotPermitted, SessionEnded
 from gateway.rpc.calls import Call
-from tests.unit.applicants import KeptDraft
-from tests.unit.gateway_fakes import BASE, FILE, FakeRpc, answer_jwks, make_door, make_token
+from tests.support.gateway.applicant_client import KeptDraft
+from tests.support.gateway.fakes import BASE, FILE, FakeRpc, answer_jwks, make_door, make_token
 
 HTML = {"Accept": "text/html", "Accept-Language": "en"}
 STAFFS_FILE = FILE | {"actions": ["accept", "refuse"], "assigned": {}}

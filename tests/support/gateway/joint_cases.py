@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import NAME, documents_of, web_session
+from tests.support.gateway.fakes import NAME, documents_of, web_session
 
 PART = {
     "item": "residence-permit",

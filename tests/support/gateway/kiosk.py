@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from tests.support.gateway.channels import at, session_of
-from tests.unit.gateway_fakes import CASE, FILE, Door, FakeRpc
+from tests.support.gateway.fakes import CASE, FILE, Door, FakeRpc
 
 PAGE = {"Accept": "text/html", "Accept-Language": "en", "Sec-Fetch-Site": "same-origin"}
 NUMBER = "202612220000000030"

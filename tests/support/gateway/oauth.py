@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import parse_qs, quote, urlsplit
 
-from tests.unit.gateway_fakes import FakeRpc, answer_jwks
+from tests.support.gateway.fakes import FakeRpc, answer_jwks
 
 
 def sign_in(rpc: FakeRpc, door: Any, page: str = "/cases") -> Any:

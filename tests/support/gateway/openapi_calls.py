@@ -13,10 +13,10 @@ from chassis.runtime.service import ANONYMOUS
 from gateway.rpc.calls import Call
 from services.cases.service import CasesService
 from services.cases.settings import CasesSettings
-from tests.described import Description
-from tests.seals import KEY
-from tests.unit.files import PDF
-from tests.unit.gateway_fakes import Door, FakeRpc, bearer, make_door
+from tests.support.checks.openapi_conformance import Description
+from tests.support.factories.encryption_keys import KEY
+from tests.support.factories.sample_files import PDF
+from tests.support.gateway.fakes import Door, FakeRpc, bearer, make_door
 
 
 @cache

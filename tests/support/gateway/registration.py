@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import BASE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door, web_session
 
 FORM = {"origin": BASE, "accept": "text/html"}
 PASSWORD = "my password 1"

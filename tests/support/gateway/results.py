@@ -7,7 +7,7 @@ from urllib.parse import unquote
 
 from gateway.certificates import pdf, texts
 from gateway.i18n import CATALOGUES
-from tests.unit.gateway_fakes import NAME
+from tests.support.gateway.fakes import NAME
 
 CODE = "2345-6789-wxyz-abcd"
 NUMBER = "202611240000000017-1"

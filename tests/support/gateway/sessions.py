@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import ITEM, Door, FakeRpc, make_door, make_token, web_session
+from tests.support.gateway.fakes import ITEM, Door, FakeRpc, make_door, make_token, web_session
 
 EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import BASE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door, web_session
 
 ID = "0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10"
 AT = "2026-11-01T02:03:04Z"

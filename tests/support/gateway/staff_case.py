@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door
-from tests.unit.gateway_fakes import web_session as session_of
+from tests.support.gateway.fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door
+from tests.support.gateway.fakes import web_session as session_of
 
 PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
 ENGLISH = {"Accept-Language": "en"}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.unit.gateway_fakes import NAME
+from tests.support.gateway.fakes import NAME
 
 COUNTS = dict.fromkeys(
     ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "overdue", "reopened"), 7

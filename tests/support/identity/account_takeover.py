@@ -12,8 +12,8 @@ from sqlalchemy import text
 from services.identity.account_recovery import dispute_change
 from services.identity.mandates import commands as mandates
 from services.identity.security_notices.commands import note_change
-from tests.integration.identity_driver import Driver
-from tests.processes import SLOW, wait_until
+from tests.support.identity.oauth_driver import Driver
+from tests.support.servers.processes import SLOW, wait_until
 
 WAITS_FOR_ME = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
 

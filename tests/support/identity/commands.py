@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.command_line import call_command
-from tests.integration.identity_driver import BASE, COOKIE_KEY
+from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
+from tests.support.servers.command_line import call_command
 
 
 @pytest.fixture

@@ -21,8 +21,8 @@ from services.identity.upstreams import commands, encrypted_response, login_butt
 from services.identity.upstreams.base import Person
 from services.identity.upstreams.encrypted_response import Answer
 from services.identity.upstreams.providers.registry import KINDS
-from tests.id_numbers import new_id_number
-from tests.integration.identity_driver import Driver
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.oauth_driver import Driver
 
 LABEL = {"zh-Hans": "省网账号", "zh-Hant": "省網帳號", "en": "the province"}
 SETTINGS = {"issuer": "https://login.example", "client_id": "onehall", "client_secret": "s3cret"}

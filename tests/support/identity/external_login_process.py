@@ -18,9 +18,9 @@ from gateway.rpc.calls import Call, result_of
 from gateway.rpc.http_fallback import Direct
 from services.identity.notices.gateway_requests import Questions
 from services.identity.notices.settings import NoticeSettings
-from tests.integration.identity_driver import BASE, COOKIE_KEY
-from tests.json_server import JsonServer
-from tests.processes import SLOW
+from tests.support.fakes.json_server import JsonServer
+from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
+from tests.support.servers.processes import SLOW
 
 KEY = ECKey.generate_key("P-256", {"kid": "one"})
 

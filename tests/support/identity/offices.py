@@ -27,8 +27,8 @@ from services.identity.staff.role_mapping_rules import Rules
 from services.identity.upstreams import commands, login_buttons, store
 from services.identity.upstreams.base import Person
 from services.identity.upstreams.providers.registry import KINDS
-from tests.integration.identity_driver import Driver
 from tests.support.identity.external_login import LABEL, Upstream
+from tests.support.identity.oauth_driver import Driver
 
 OFFICER = Post(("officer",), "civil-affairs")
 RULES = Rules((("2", OFFICER), ("1", Post(("clerk",), None, "civic-centre"))))

@@ -25,8 +25,8 @@ from services.identity.otp.tables import one_time_codes
 from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
 from services.identity.security_notices import commands as notice_commands
 from services.identity.security_notices.queries import get_security_notices
-from tests.id_numbers import new_id_number
-from tests.integration.identity_driver import COOKIE_KEY, mail_of
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.oauth_driver import COOKIE_KEY, mail_of
 
 NOTIFY = Actor("notify", "notify", scopes=("codes",))
 NEW = "blauer Regenschirm am Montag"

@@ -6,7 +6,7 @@ import pytest
 
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
-from tests.id_numbers import new_id_number
+from tests.support.factories.id_numbers import new_id_number
 
 
 @pytest.fixture

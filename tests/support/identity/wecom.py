@@ -17,7 +17,7 @@ from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import SignIn
 from services.identity.upstreams.providers.wecom import Wecom, WecomOptions
-from tests.logins import transport_of
+from tests.support.fakes.external_login_transport import transport_of
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 SIGN_IN = SignIn("5" * 64, "https://hall.example/login/from/wecom", "a" * 64, "b" * 64)

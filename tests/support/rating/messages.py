@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from services.rating.messages import actions, queries, submission
 from services.rating.messages.events import tell_escalated
 from services.rating.tickets import commands as matters
-from tests.rating_transactions import rating_transaction
+from tests.support.rating.transactions import rating_transaction
 
 MONDAY = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 DAY = timedelta(days=1)

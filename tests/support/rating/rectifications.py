@@ -16,8 +16,8 @@ from services.rating import after_rating
 from services.rating.rating_record import Opinion
 from services.rating.rectifications import commands, queries, store
 from services.rating.statistics import counters
-from tests.nights import COUNTED
-from tests.rating_transactions import rating_transaction
+from tests.support.rating.nightly_jobs import COUNTED
+from tests.support.rating.transactions import rating_transaction
 
 MONDAY = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 DAY = timedelta(days=1)

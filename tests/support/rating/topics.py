@@ -9,8 +9,8 @@ from contracts.actors import Actor
 from services.rating.messages import submission
 from services.rating.topics import queries, store
 from services.rating.topics.grouping import FEWEST, group
-from tests.encounters import MORNING, Case
-from tests.rating_transactions import rating_transaction
+from tests.support.rating.encounters import MORNING, Case
+from tests.support.rating.transactions import rating_transaction
 
 MONTH = "2026-03"
 LATER = MORNING + timedelta(days=31)

@@ -1,0 +1,440 @@
+# Who may call the routes that name an object. `tests/e2e/api/test_access_matrix.py` calls each of them as everybody.
+#
+# A new route needs one row here: `METHOD /address: {names: object, may: callers, sends: {...}}`. `tests/unit/gateway/test_access_matrix.py` misses it
+# if the address has a parameter, or if the query or the JSON body has a field with one of the names in `routes.py`. It can't see what
+# the form of a page posts: a page that is told there what it is about needs its row all the same.
+#   names   what the address (or the body) names, of `objects`; several words if it may name several kinds
+#   may     who is let in; left out, these are all who may know of the object
+#   sends   the body, or the query of a GET: so wrong that whoever is let in changes nothing
+#   tells   who is refused and still learns that the object exists, of `told`
+#   once    it cannot be done twice: the first of those who may does it, to an object of its own
+#   spared  why nobody who may does it here
+# Pages at other places (`/app`, `/kiosk`, `/hall/visit`) have the row of their address without the place.
+# What names no object that is anybody's has its line in one of the three lists at the end.
+
+# Callers are in `callers.py`. `system` is a department's own case system. It has none of the cases here, but is told first that an
+# official is missing. `other` is another department, `elsewhere` another region. `by-stranger` uses a program that has registered
+# itself: a citizen may do there what `citizen` may, so no row names them, and staff may do nothing of their work.
+groups:
+  applicant: citizen agent counter
+  clerks: clerk clerk-elsewhere
+  officers: officer supervisor
+  department: officer supervisor program system
+  office: officer supervisor officer-elsewhere
+  signed-in: citizen agent stranger clerk clerk-elsewhere officer supervisor officer-elsewhere other-officer operator auditor
+
+# Who may know that there is such an object. For everybody else the answer is the same as for one that does not exist.
+# How each is made: `personal_objects.py` and `department_objects.py`.
+objects:
+  case: applicant clerks department
+  filed-case: applicant clerks department partner
+  asked-case: applicant clerks department other-officer
+  case-to-correct: applicant clerks department
+  rated-case: applicant clerks department
+  result: applicant clerks department
+  certificate: citizen
+  document: applicant clerks department
+  joint-case: citizen counter clerks department
+  draft: applicant
+  document-of-draft: applicant
+  draft-with-register: citizen counter
+  upload: applicant
+  draft-of-partner: partner
+  document-of-partner: partner
+  upload-of-partner: partner
+  evidence: citizen counter clerks other-officer other-program
+  evidence-request: department
+  rating: citizen clerks department
+  rectification: citizen officers
+  anonymous-rating: officers
+  message: citizen officers
+  news: citizen
+  notice: citizen
+  session: citizen
+  look: citizen
+  report: auditor
+  mandate: citizen stranger agent
+  mandate-request: citizen stranger agent
+  subscription: officers program system
+  place: signed-in
+  bulletin: office
+  letters: officers
+  standard-text: office
+  member: operator
+  person: clerks officers officer-elsewhere other-officer auditor
+  client:
+
+told:
+  whom-to-ask:
+    who: other-officer officer-elsewhere
+    because: Officers know that cases exist, and are told whom to ask (docs/reasons/cases.md).
+  handed-on:
+    who: other-officer officer-elsewhere
+    because: A message may have been handed on, so staff of other offices are told that it is not theirs.
+  begun-by-its-page:
+    who: signed-in
+    because: The page of a form makes the id of its draft, so one that is unknown begins a draft.
+
+routes:
+  POST /api/v1/cases:
+    names: person
+    may: partner
+    sends: {item: residence-permit, form: {}, applicant: {name: 陈晓明, id_number: "{id_number}"}, reference: "-"}
+  GET /api/v1/cases/{number}: {names: case asked-case}
+  GET /api/v1/cases/{number}/history: {names: case}
+  POST /api/v1/cases/{number}/actions: {names: case filed-case, sends: {action: x}, tells: whom-to-ask}
+  POST /api/v1/cases/{number}/references: {names: case, may: system, sends: {reference: "-"}}
+  POST /api/v1/cases/assignments: {names: case, may: officers officer-elsewhere other-officer, sends: {to: [x]}}
+  GET /api/v1/cases/{number}/notes: {names: case, may: clerks officers}
+  POST /api/v1/cases/{number}/notes: {names: case, may: clerks officers system, sends: {text: ""}}
+  GET /api/v1/cases/{number}/documents: {names: case}
+  POST /api/v1/cases/{number}/documents: {names: case, may: applicant, sends: {file: scan.txt}}
+  POST /api/v1/cases/{number}/declarations: {names: case, may: applicant, sends: {declarations: [x]}}
+  POST /api/v1/cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: confirmed}}
+  GET /api/v1/cases/{number}/evidence: {names: case evidence}
+  POST /api/v1/cases/{number}/evidence/{document}: {names: evidence, may: citizen counter, sends: {action: use}}
+  GET /api/v1/cases/{number}/result: {names: result}
+  GET /api/v1/cases/{number}/result/details: {names: result}
+  GET /api/v1/cases/{number}/result/sealed: {names: result}
+  POST /api/v1/cases/{number}/result/revocation: {names: result, may: officers system, sends: {reason: x, note: x}}
+  POST /api/v1/cases/{number}/second-officer-requests: {names: result, may: officers, sends: {act: reopen, note: ""}}
+  POST /api/v1/cases/{number}/second-officer-requests/{request}/confirmation: {names: result, may: officers}
+  DELETE /api/v1/cases/{number}/second-officer-requests/{request}: {names: result, may: officers}
+  GET /api/v1/cases/{number}/encounters: {names: rated-case}
+  POST /api/v1/cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
+  PUT /api/v1/cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
+  GET /api/v1/cases/{number}/rating: {names: rated-case, may: citizen clerks department}
+  POST /api/v1/cases/{number}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
+  PUT /api/v1/cases/{number}/rating: {names: rated-case, may: citizen, sends: {score: 1}}
+
+  GET /api/v1/joint-cases/{number}: {names: joint-case}
+  POST /api/v1/joint-cases/{number}/actions: {names: joint-case, may: citizen counter, sends: {action: correct, part: x, form: {}}}
+  GET /api/v1/joint-cases/{number}/documents: {names: joint-case, may: citizen counter}
+  POST /api/v1/joint-cases/{number}/documents: {names: joint-case, may: citizen counter, sends: {file: scan.txt}}
+
+  GET /api/v1/drafts/{draft}: {names: draft draft-of-partner}
+  PATCH /api/v1/drafts/{draft}: {names: draft draft-of-partner, sends: {changes: {}, base: 0}}
+  DELETE /api/v1/drafts/{draft}: {names: draft draft-of-partner, once: true}
+  POST /api/v1/drafts/{draft}/renewal: {names: draft draft-of-partner}
+  POST /api/v1/drafts/{draft}/submission: {names: draft, sends: {declarations: []}}
+  GET /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner}
+  POST /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner, sends: {file: scan.txt}}
+  GET /api/v1/documents/{file}: {names: document document-of-draft document-of-partner}
+  DELETE /api/v1/documents/{file}: {names: document-of-draft document-of-partner, once: true}
+  HEAD /api/v1/uploads/{upload}: {names: upload upload-of-partner}
+  PATCH /api/v1/uploads/{upload}: {names: upload upload-of-partner}
+  POST /api/v1/uploads/{upload}: {names: upload upload-of-partner}
+  DELETE /api/v1/uploads/{upload}: {names: upload upload-of-partner, once: true}
+
+  GET /api/v1/evidence/requests/{id}: {names: evidence-request}
+  POST /api/v1/evidence/{id}/answer: {names: evidence-request, sends: {number: x, result: not-found}}
+
+  GET /api/v1/rectifications/{rectification}: {names: rectification anonymous-rating}
+  POST /api/v1/rectifications/{rectification}/actions: {names: rectification anonymous-rating, sends: {action: x}}
+  GET /api/v1/messages/{message}: {names: message, tells: handed-on}
+  POST /api/v1/messages/{message}/actions: {names: message, may: officers, sends: {action: merge, into: x}, tells: handed-on}
+  GET /api/v1/pictures/{matter}/{picture}: {names: message anonymous-rating rating}
+
+  POST /api/v1/inbox/{entry}/read: {names: news}
+  POST /api/v1/mandates/{mandate}/accept: {names: mandate, may: stranger}
+  DELETE /api/v1/mandates/{mandate}: {names: mandate, may: citizen stranger, once: true}
+
+  GET /api/v1/subscriptions/{name}: {names: subscription}
+  PATCH /api/v1/subscriptions/{name}: {names: subscription, sends: {filter: {types: case.closed}}}
+  DELETE /api/v1/subscriptions/{name}: {names: subscription, once: true}
+  POST /api/v1/subscriptions/{name}/replays: {names: subscription, sends: {from: beginning, until: "2000-01-01T00:00:00Z"}}
+  GET /api/v1/subscriptions/{name}/replays: {names: subscription}
+  POST /api/v1/subscriptions/{name}/dead-letters: {names: subscription, sends: {action: retry}}
+  GET /api/v1/subscriptions/{name}/dead-letters/{request}: {names: subscription}
+  POST /api/v1/subscriptions/{name}/trigger: {names: subscription, sends: {type: x}}
+  GET /api/v1/subscriptions/{name}/webhook: {names: subscription}
+  GET /api/v1/subscriptions/{name}/attempts: {names: subscription}
+  GET /api/v1/subscriptions/{name}/deliveries: {names: subscription}
+  POST /api/v1/subscriptions/{name}/deliveries/{delivery}/retry: {names: subscription}
+  POST /api/v1/subscriptions/{name}/secret: {names: subscription}
+  POST /api/v1/subscriptions/{name}/resume: {names: subscription}
+  POST /api/v1/subscriptions/{name}/test: {names: subscription}
+
+  GET /api/v1/standard-texts/{text}: {names: standard-text}
+  PUT /api/v1/standard-texts/{text}: {names: standard-text, may: supervisor, sends: {texts: {en: {title: x, text: x}}}}
+  DELETE /api/v1/standard-texts/{text}: {names: standard-text, may: supervisor}
+
+  # named by the query or the body
+  GET /api/v1/deliveries: {names: case, may: applicant clerks department operator, sends: {case: "{number}"}}
+  POST /api/v1/messages: {names: case, may: citizen, sends: {kind: question, text: "Where?", case: "{number}"}, once: true}
+  GET /api/v1/access-log: {names: person, may: citizen auditor, sends: {subject: "{subject}"}}
+  POST /api/v1/cases/search: {names: person, may: clerks officers officer-elsewhere other-officer, sends: {id_number: "{id_number}"}}
+
+  # for the platform's own programs
+  POST /api/v1/contacts: {names: person, may: "", sends: {subjects: ["{subject}"]}}
+  POST /api/v1/contacts/letters: {names: person, may: "", sends: {subjects: ["{subject}"], printer: {subject: x, department: x}}}
+  POST /api/v1/contacts/unreachable: {names: person, may: "", sends: {mails: [{subject: "{subject}", written_at: "2026-01-01T00:00:00Z"}]}}
+  POST /api/v1/contacts/endpoints/gone: {names: person, may: "", sends: {endpoints: ["{subject}"]}}
+  POST /api/v1/contacts/cases: {names: case, may: "", sends: {numbers: ["{number}"]}}
+  POST /api/v1/contacts/cases/letters: {names: case, may: "", sends: {numbers: ["{number}"], printer: {subject: x, department: x}}}
+  POST /api/v1/contacts/cases/reached: {names: case, may: "", sends: {reached: [], pending: [], unreached: ["{number}"]}}
+  POST /api/v1/codes: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
+  POST /api/v1/codes/taken: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
+  POST /api/v1/codes/announced: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
+  POST /api/v1/codes/sent: {names: notice, may: "", sends: {challenges: ["{notice}"]}}
+  POST /api/v1/security-notices: {names: notice, may: "", sends: {notices: ["{notice}"]}}
+
+  # for clerks with the client of a hall, which no caller here has
+  POST /api/v1/presence: {names: person, may: "", sends: {id_number: "{id_number}"}}
+  POST /api/v1/presence/accounts: {names: person, may: "", sends: {id_number: "{id_number}", name: 陈晓明}}
+  POST /api/v1/assurance: {names: person, may: "", sends: {username: citizen, id_number: "{id_number}"}}
+  POST /api/v1/guardianships: {names: person, may: "", sends: {ward_id_number: "{id_number}", guardian_id_number: "{id_number}"}}
+
+  # by a token that only the client has
+  GET /oauth/register/{client_id}: {names: client}
+  PUT /oauth/register/{client_id}: {names: client}
+  DELETE /oauth/register/{client_id}: {names: client}
+
+  GET /cases/{number}: {names: case result asked-case, tells: whom-to-ask}
+  POST /cases/{number}/actions: {names: case, sends: {action: x}, tells: whom-to-ask}
+  POST /cases/{number}/notes: {names: case, may: clerks officers}
+  POST /cases/{number}/documents/{document}: {names: case, may: applicant, sends: {file: scan.txt}}
+  POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
+  POST /cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: x}}
+  POST /cases/{number}/second-officer: {names: result, may: officers}
+  GET /cases/{number}/opinions: {names: case, may: officers}
+  POST /cases/{number}/opinions: {names: case, may: officers, sends: {to: x}}
+  GET /cases/{number}/appointment: {names: case, tells: whom-to-ask}
+  POST /cases/{number}/appointment: {names: case, may: officers, sends: {on: x}}
+  POST /cases/{number}/opinions/{opinion}: {names: asked-case, may: other-officer, sends: {answer: ""}}
+  GET /cases/{number}/correct: {names: case-to-correct}
+  POST /cases/{number}/correct: {names: case-to-correct, may: applicant}
+  POST /cases/{number}/correct/documents/{document}: {names: case-to-correct, may: applicant, sends: {file: scan.txt}}
+  POST /cases/{number}/correct/earlier/{document}: {names: case-to-correct, may: applicant}
+  POST /cases/{number}/correct/remove-document: {names: case-to-correct, sends: {_remove: x}}
+  POST /cases/{number}/remove-document: {names: case-to-correct, sends: {_remove: x}}
+  POST /cases/{number}/correct/move-document: {names: case-to-correct, sends: {_move: x x}}
+  POST /cases/{number}/move-document: {names: case-to-correct, sends: {_move: x x}, tells: whom-to-ask}
+  POST /cases/{number}/evidence/{document}: {names: evidence, may: citizen counter, sends: {act: use}}
+  POST /cases/{number}/progress-code: {names: case, may: citizen counter, sends: {wish: renew}}
+  GET /cases/{number}/progress.svg: {names: case, may: citizen counter}
+  GET /cases/{number}/rating.svg: {names: case, may: citizen counter}
+  GET /cases/{number}/news: {names: case, sends: {after: 0}}
+  GET /cases/{number}/messages: {names: case}
+  GET /cases/{number}/result: {names: result}
+  GET /cases/{number}/result.pdf: {names: result}
+  GET /cases/{number}/result/sealed: {names: result}
+  POST /cases/{number}/result/revocation: {names: result, may: officers, sends: {reason: x}}
+  GET /cases/{number}/encounters: {names: rated-case, may: citizen clerks officers}
+  GET /cases/{number}/rating: {names: rated-case, may: citizen clerks officers}
+  POST /cases/{number}/rating: {names: rated-case, may: citizen, sends: {change: 1, score: 1}}
+  GET /cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen clerks officers}
+  POST /cases/{number}/encounters/{sequence}/rating: {names: rated-case, may: citizen, sends: {change: 1, score: 1}}
+  GET /cases/{number}/rectification: {names: rectification}
+  POST /cases/{number}/rectification: {names: rectification, sends: {action: x, rectification: "{rectification}"}}
+  GET /hall/visit/cases/{number}/screen: {names: case, may: counter}
+  GET /hall/visit/cases/{number}/receipt: {names: case, may: counter}
+  POST /hall/visit/cases/{number}/next: {names: case, may: counter, sends: {action: deliver}}
+  GET /cases/{number}/receipts/{sequence}: {names: case}
+  POST /cases/{number}/undo: {names: case, may: counter clerks officers, sends: {_entry: 1}}
+  POST /cases/{number}/call: {names: case, may: clerk officers, sends: {outcome: x}}
+  POST /cases/{number}/missing: {names: case, may: clerk officers, sends: {call_note: photo}}
+  GET /certificates/{number}: {names: certificate}
+  POST /certificates/{number}/renew: {names: certificate}
+  POST /account/evidence/{number}/{document}: {names: evidence, may: citizen, once: true}
+
+  # nobody here stands at a kiosk: `tests/e2e/channels/test_kiosk_filing.py` has who does
+  GET /kiosk/sent/{number}: {names: case, may: ""}
+  POST /kiosk/cases/{number}/correct/questions: {names: case-to-correct, may: ""}
+  POST /kiosk/print/results/{number}: {names: result, may: ""}
+  POST /kiosk/print/receipts/{number}: {names: case, may: ""}
+
+  GET /joint/{number}: {names: joint-case}
+  POST /joint/{number}/withdraw: {names: joint-case, may: citizen counter, sends: {part: x}}
+  GET /joint/{number}/parts/{part}/correct: {names: joint-case, may: citizen counter}
+  POST /joint/{number}/parts/{part}/correct: {names: joint-case, may: citizen counter}
+  POST /joint/{number}/documents/{document}: {names: joint-case, may: citizen counter, sends: {file: scan.txt}}
+
+  GET /drafts/{draft}: {names: draft}
+  POST /drafts/{draft}: {names: draft, sends: {item: residence-permit}, tells: begun-by-its-page}
+  POST /drafts/{draft}/renew: {names: draft}
+  GET /drafts/{draft}/delete: {names: draft}
+  POST /drafts/{draft}/delete: {names: draft, once: true}
+  POST /drafts/{draft}/qr: {names: draft}
+  GET /drafts/{draft}/questions/{group}: {names: draft}
+  POST /drafts/{draft}/questions/{group}: {names: draft, sends: {item: residence-permit}, tells: begun-by-its-page}
+  GET /drafts/{draft}/documents: {names: draft}
+  POST /drafts/{draft}/documents: {names: draft}
+  POST /drafts/{draft}/documents/{document}: {names: draft, sends: {file: scan.txt}}
+  POST /drafts/{draft}/remove-document: {names: document-of-draft, sends: {_remove: "{file}"}, once: true}
+  POST /drafts/{draft}/earlier/{document}: {names: draft}
+  GET /drafts/{draft}/check: {names: draft}
+  POST /drafts/{draft}/check: {names: draft, sends: {item: residence-permit}}
+  POST /drafts/{draft}/check/documents/{document}: {names: draft, sends: {file: scan.txt}}
+  POST /drafts/{draft}/check/earlier/{document}: {names: draft}
+  POST /drafts/{draft}/check/remove-document: {names: document-of-draft, sends: {_remove: "{file}"}, once: true}
+  POST /drafts/{draft}/move-document: {names: document-of-draft, sends: {_move: "{file} x"}}
+  POST /drafts/{draft}/check/move-document: {names: document-of-draft, sends: {_move: "{file} x"}}
+  POST /drafts/{draft}/submit: {names: draft, sends: {item: residence-permit}}
+  GET /drafts/{draft}/confirmation: {names: draft}
+  POST /drafts/{draft}/confirmation: {names: draft}
+  GET /hall/visit/drafts/{draft}/form: {names: draft, may: counter}
+  POST /hall/visit/drafts/{draft}/form: {names: draft, may: counter, sends: {item: residence-permit}}
+  GET /drafts/{draft}/registers: {names: draft-with-register}
+  POST /drafts/{draft}/registers/{document}: {names: draft-with-register, sends: {act: consent}}
+  GET /documents/{file}: {names: document}
+  GET /documents/{file}/small: {names: document}
+  GET /documents/{file}/pages: {names: document}
+  GET /documents/{file}/pages/{sheet}: {names: document}
+  PATCH /uploads/{upload}: {names: upload}
+  DELETE /uploads/{upload}: {names: upload, once: true}
+  GET /uploads/{upload}: {names: upload}
+  HEAD /uploads/{upload}: {names: upload}
+
+  POST /account/access-log/{entry}/report: {names: look, sends: {reason: "Why was this?"}}
+  GET /account/security/not-me/{notice}: {names: notice}
+  POST /account/security/not-me/{notice}: {names: notice, spared: It signs the citizen out everywhere.}
+  POST /account/sessions/end: {names: session, sends: {what: session, id: "{session}"}}
+  POST /account/mandates/{mandate}/accept: {names: mandate, may: stranger agent}
+  POST /account/mandates/{mandate}/act: {names: mandate, may: stranger agent}
+  GET /account/mandates/{mandate}/end: {names: mandate}
+  POST /account/mandates/{mandate}/end: {names: mandate, once: true}
+
+  GET /account/mandates/asked/{request}: {names: mandate-request, may: citizen}
+  GET /account/mandates/asked/{request}/now: {names: mandate-request, may: citizen}
+  POST /account/mandates/asked/{request}/end: {names: mandate-request, may: citizen, once: true}
+  POST /agree/{request}: {names: mandate-request, may: stranger agent, once: true}
+  POST /agree/{request}/decline: {names: mandate-request, may: stranger agent, once: true}
+  POST /hall/visit/family/{request}: {names: mandate-request, may: ""}
+
+  GET /messages/{message}: {names: message, tells: handed-on}
+  POST /messages/{message}: {names: message, sends: {action: x}, tells: handed-on}
+  GET /work/messages/{message}: {names: message, tells: handed-on}
+  POST /work/messages/{message}: {names: message, sends: {action: x}, tells: handed-on}
+  GET /answers/{message}: {names: message, may: ""}
+  GET /pictures/{matter}/{picture}: {names: message anonymous-rating rating}
+  GET /work/rectifications/{rectification}: {names: rectification anonymous-rating}
+  POST /work/rectifications/{rectification}: {names: rectification anonymous-rating, sends: {action: x}}
+  GET /work/evidence/{request}: {names: evidence-request}
+  POST /work/evidence/{request}: {names: evidence-request}
+
+  GET /department/subscriptions/{name}: {names: subscription}
+  POST /department/subscriptions/{name}/retry: {names: subscription, sends: {delivery: "{delivery}"}}
+  POST /department/subscriptions/{name}/resume: {names: subscription}
+  GET /department/places/{place}: {names: place}
+  GET /department/places/{place}/remove: {names: place}
+  POST /department/places/{place}/remove: {names: place, may: officers, once: true}
+  GET /department/bulletins/{bulletin}: {names: bulletin}
+  POST /department/bulletins/{bulletin}: {names: bulletin, may: officers, sends: {action: x}}
+  GET /department/bulletins/{bulletin}/edit: {names: bulletin}
+  POST /department/bulletins/{bulletin}/edit: {names: bulletin, sends: {revision: 99, kind: news, title-en: x, text-en: x}}
+  POST /department/bulletins/{bulletin}/posts/{post}: {names: bulletin, may: officers, spared: There is no site to which it could be posted.}
+  POST /department/bulletins/{bulletin}/files: {names: bulletin, may: officers, sends: {file: scan.txt}}
+  GET /department/bulletins/{bulletin}/files/{file}: {names: bulletin}
+  POST /department/bulletins/{bulletin}/files/{file}: {names: bulletin, may: officers, once: true}
+  GET /api/v1/bulletins/{bulletin}: {names: bulletin, may: ""}
+  GET /bulletins/{bulletin}: {names: bulletin, may: ""}
+  GET /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
+  HEAD /bulletins/{bulletin}/files/{file}: {names: bulletin, may: ""}
+  GET /department/texts/{text}: {names: standard-text, may: supervisor}
+  POST /department/texts/{text}: {names: standard-text, may: supervisor, sends: {revision: 99, title-en: x, text-en: x}}
+  GET /department/texts/{text}/remove: {names: standard-text, may: supervisor}
+  POST /department/texts/{text}/remove: {names: standard-text, may: supervisor, sends: {revision: 99}}
+  GET /department/letters/batches/{batch}/letters.pdf: {names: letters}
+  POST /department/letters/batches/{batch}/posted: {names: letters}
+
+  GET /operator/staff/{subject}: {names: member}
+  POST /operator/staff/{subject}/grant: {names: member, sends: {roles: x}}
+  POST /operator/staff/{subject}/revoke: {names: member, sends: {roles: x}}
+  GET /operator/staff/{subject}/{change}: {names: member}
+  POST /operator/staff/{subject}/{change}: {names: member}
+  GET /auditor/reports/{report}: {names: report}
+  POST /auditor/reports/{report}: {names: report}
+
+# A browser asks for these when the page that answered a post is loaded again. They look at nothing.
+leads-back:
+  - GET /cases/{number}/actions
+  - GET /cases/{number}/declarations
+  - GET /cases/{number}/notes
+  - GET /cases/{number}/second-officer
+  - GET /cases/{number}/opinions/{opinion}
+  - GET /joint/{number}/withdraw
+  - GET /drafts/{draft}/renew
+  - GET /drafts/{draft}/qr
+  - GET /drafts/{draft}/questions
+  - GET /drafts/{draft}/documents/{document}
+  - GET /drafts/{draft}/earlier/{document}
+  - GET /drafts/{draft}/check/documents/{document}
+  - GET /drafts/{draft}/check/earlier/{document}
+  - GET /drafts/{draft}/check/remove-document
+  - GET /drafts/{draft}/remove-document
+  - GET /drafts/{draft}/submit
+  - GET /drafts/{draft}/registers/{document}
+  - GET /joint/{number}/documents/{document}
+  - GET /cases/{number}/documents/{document}
+  - GET /cases/{number}/correct/documents/{document}
+  - GET /cases/{number}/correct/earlier/{document}
+  - GET /cases/{number}/correct/remove-document
+  - GET /cases/{number}/remove-document
+  - GET /drafts/{draft}/move-document
+  - GET /drafts/{draft}/check/move-document
+  - GET /cases/{number}/correct/move-document
+  - GET /cases/{number}/move-document
+  - GET /kiosk/cases/{number}/correct/questions
+  - GET /kiosk/print/results/{number}
+  - GET /kiosk/print/receipts/{number}
+  - GET /cases/{number}/result/revocation
+  - GET /certificates/{number}/renew
+  - GET /cases/{number}/progress-code
+  - GET /cases/{number}/declarations/check
+  - GET /cases/{number}/evidence/{document}
+  - GET /account/evidence/{number}/{document}
+  - GET /department/bulletins/{bulletin}/files
+  - GET /cases/{number}/undo
+  - GET /cases/{number}/call
+  - GET /cases/{number}/missing
+  - GET /hall/visit/cases/{number}/next
+  - GET /hall/visit/items/{code}/form
+  - GET /items/{code}/confirmation
+
+# They say the same to everybody, or are about the caller's own account.
+open:
+  - GET /api/v1/items/{code}
+  - GET /api/v1/items/{code}/known-answers
+  - GET /items/{code}
+  - GET /items/{code}/apply
+  - POST /items/{code}/apply
+  - POST /items/{code}/confirmation
+  - GET /items/{code}/remind
+  - POST /items/{code}/remind
+  - POST /hall/visit/items/{code}/form
+  - GET /kiosk/apply/{code}
+  - POST /kiosk/apply/{code}
+  - GET /app/offline/items/{code}
+  - GET /app/manifest/{language}
+  - GET /rate/places/{place}
+  - POST /rate/places/{place}
+  - GET /login/with/{name}
+  - GET /login/with/{name}/again
+  - GET /login/from/{name}
+  - GET /account/access-log/{entry}/report
+  - GET /account/access-log
+  - POST /api/v1/mandates
+  - GET /messages/new
+  - GET /hall/visit/message
+  - GET /progress
+  - GET /rate
+  - GET /account/security/address/{way}
+  - POST /account/security/address/{way}
+  - POST /account/security/address/{way}/code
+  - GET /account/security/address/{way}/code
+  - GET /operator/texts/{event}
+  - POST /operator/texts/{event}
+
+# Whoever has the secret in the address, or the code of the case, may. Tests of their own try wrong ones.
+secret:
+  - POST /bring/papers/{document}
+  - GET /api/v1/progress/{number}
+  - GET /api/v1/verify/{code}
+  - GET /verify/{code}
+  - GET /recover/link/{code}
+  - GET /not-me/{code}
+  - GET /unsubscribe/{token}
+  - POST /unsubscribe/{token}
+  - POST /callbacks/sms/{provider}/{secret}
+  - POST /callbacks/sms/{provider}/{secret}/replies

@@ -1,0 +1,206 @@
+"""Several replicas of every process, of two releases at once, replaced one by one as Kubernetes does it."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import subprocess
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from bench.released.versions import all_versions
+from contracts import topology
+from contracts.events import EVENTS
+from onehall.local import health_check
+from onehall.local.environment import is_ours
+from onehall.local.platform import Platform
+from onehall.local.state import ROOT
+from onehall.local.supervisor_config import RELAYS
+from tests.chaos.load_balancer import Balancer, balanced
+from tests.support.servers.processes import SLOW, kill, wait_until
+
+REPLICAS = 2
+
+LONGEST_STOP = 30
+"""In seconds: Kubernetes kills what needs longer."""
+
+WITH_A_SERVICE = (*topology.SERVICES, "gateway")
+"""What others reach by an address that leads to all replicas (`kind: Service`)."""
+
+_TELL = """
+import json, sys
+from pathlib import Path
+from contracts.events import EVENTS
+try:
+    from onehall.local.platform import Platform
+except ModuleNotFoundError:
+    from deploy.local.platform import Platform
+platform = Platform(Path(sys.argv[1]), int(sys.argv[2]))
+programs = {each.name: [each.command, each.ready, dict(each.environment)] for each in platform.programs if each.ready}
+events = [event.type for event in EVENTS]
+print(json.dumps({"environment": platform.environment, "programs": programs, "events": events}))
+"""
+"""It runs in the release's own checkout: what each of its processes is started with, and which events it knows. The
+first release had the module elsewhere. Only processes of ours have an address that says whether they are ready."""
+
+
+@dataclass(frozen=True)
+class Release:
+    """`programs` has for each process its command, the path that answers when it works, and its environment."""
+
+    folder: Path
+    environment: Mapping[str, str]
+    programs: Mapping[str, tuple[list[str], str, dict[str, str]]]
+    events: Collection[str]
+
+    def run(self, *module: str) -> None:
+        """Run `python -m <module>` of this release to its end."""
+        self.execute("python", "-m", *module)
+
+    def execute(self, *command: str) -> str:
+        """Run a command as in this release's container, and return what it has written as errors."""
+        done = subprocess.run(
+            command,
+            cwd=self.folder,
+            env=_not_ours() | self.environment | {"PATH": f"{self.folder / '.venv' / 'bin'}:{os.environ['PATH']}"},
+            capture_output=True,
+            text=True,
+            timeout=SLOW,
+            check=False,
+        )
+        assert done.returncode == 0, done.stderr
+        return done.stderr
+
+
+def released(name: str, platform: Platform) -> Release:
+    """The commit `name` with all that it needs, for the servers of `platform`."""
+    state = platform.state.folder
+    version = next(each for each in all_versions(state.parent, 0) if each.name == name)
+    version.set_up()
+    asked = [_python(version.folder), "-c", _TELL, str(state), str(platform.ports["gateway"])]
+    told = subprocess.run(asked, cwd=version.folder, capture_output=True, timeout=SLOW, check=True)
+    return Release(version.folder, **json.loads(told.stdout))
+
+
+def has_history_of(commit: str) -> bool:
+    """A shallow clone lacks what was released."""
+    asked = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
+    return subprocess.run(asked, cwd=ROOT, capture_output=True, check=False).returncode == 0
+
+
+def today(platform: Platform) -> Release:
+    """The working tree."""
+    programs = {
+        program.name: (list(program.command), str(program.ready), dict(program.environment))
+        for program in platform.programs
+        if program.stage >= RELAYS
+    }
+    return Release(ROOT, platform.environment, programs, [event.type for event in EVENTS])
+
+
+def _python(checkout: Path) -> str:
+    return str(checkout / ".venv" / "bin" / "python")
+
+
+def _not_ours() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if not is_ours(name)}
+
+
+@dataclass(frozen=True)
+class Replica:
+    release: Release
+    port: int
+    process: subprocess.Popen[bytes]
+    ready: str
+
+    @property
+    def address(self) -> tuple[str, int]:
+        return "127.0.0.1", self.port
+
+    def is_ready(self) -> bool:
+        assert self.process.poll() is None, f"it has ended by itself: {self.process.args!r}"
+        return health_check.answers(self.port, self.ready)
+
+
+class Rolling:
+    """The processes of `platform`, which has only its servers."""
+
+    def __init__(self, platform: Platform, replicas: int = REPLICAS) -> None:
+        self._platform = platform
+        self._count = replicas
+        self._replicas: defaultdict[str, list[Replica]] = defaultdict(list)
+        self._balancers: dict[str, Balancer] = {}
+        self._numbers: defaultdict[str, int] = defaultdict(int)
+
+    @contextmanager
+    def open(self) -> Iterator[None]:
+        """All addresses are there as long as the block, and no process outlives it."""
+        with ExitStack() as stack:
+            stack.callback(self._kill_all)
+            for name in WITH_A_SERVICE:
+                door = balanced([], self._platform.ports[name], in_turn=True)
+                self._balancers[name] = stack.enter_context(door)
+            yield
+
+    def start(self, release: Release, names: Collection[str]) -> None:
+        """Start one more replica of each, and return when all of them work."""
+        new = {name: self._launch(release, name) for name in names}
+        for name, replica in new.items():
+            wait_until(f"{name} is ready", replica.is_ready)
+            self._replicas[name].append(replica)
+            if name in self._balancers:
+                self._balancers[name].add(replica.address)
+
+    def _end_former(self, release: Release, names: Collection[str]) -> None:
+        """End one replica of each that is of another release, when nobody is sent to it any more."""
+        ending = []
+        for name in names:
+            # a process that is new in this release has no former ones
+            if self._replicas[name][0].release is not release:
+                ending.append(self._replicas[name].pop(0))
+                if name in self._balancers:
+                    self._balancers[name].remove(ending[-1].address)
+                ending[-1].process.send_signal(signal.SIGTERM)
+        for replica in ending:
+            replica.process.wait(LONGEST_STOP)
+
+    def roll(self, release: Release, names: Collection[str], look: Callable[[], None]) -> None:
+        """Replace all replicas. The second one of each follows when the first new one works, and after a `look` at both
+        side by side."""
+        self._replace_one(release, names)
+        look()
+        for _ in range(1, self._count):
+            self._replace_one(release, names)
+
+    def end(self, names: Collection[str]) -> None:
+        """End all replicas of processes that the release of the others does not have."""
+        for name in names:
+            for replica in self._replicas.pop(name):
+                replica.process.send_signal(signal.SIGTERM)
+                replica.process.wait(LONGEST_STOP)
+
+    def _replace_one(self, release: Release, names: Collection[str]) -> None:
+        self.start(release, names)
+        self._end_former(release, names)
+
+    def _launch(self, release: Release, name: str) -> Replica:
+        command, ready, environment = release.programs[name]
+        self._numbers[name] += 1
+        port = self._platform.ports[name] + self._numbers[name]
+        environment = environment | {"ONEHALL_HTTP_PORT": str(port)}
+        if name == "gateway":
+            environment["ONEHALL_PORT"] = str(port)
+        with (self._platform.state.log / f"{name}.{self._numbers[name]}.log").open("wb") as log:
+            process = subprocess.Popen(
+                command, cwd=release.folder, env=_not_ours() | environment, stdout=log, stderr=subprocess.STDOUT
+            )
+        return Replica(release, port, process, ready)
+
+    def _kill_all(self) -> None:
+        for replicas in self._replicas.values():
+            for replica in replicas:
+                kill(replica.process)

@@ -1,0 +1,273 @@
+"""People who file, read and sign in at a steady rate, and note every request that is not answered as it should be."""
+
+from __future__ import annotations
+
+import re
+import threading
+import time
+import uuid
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from functools import partial
+from io import BytesIO
+from itertools import count
+from typing import Any
+
+import httpx2
+from authlib.integrations.base_client import OAuthError
+from PIL import Image
+
+from bench import citizen_pages
+from cli.demo.oidc_client import SignInFailed, sign_in
+from cli.demo.stories import ITEM, PASSWORD
+from tests.support.factories.demo_users import APP, People
+
+
+def _picture() -> bytes:
+    made = BytesIO()
+    Image.new("RGB", (60, 40), "white").save(made, "PNG")
+    return made.getvalue()
+
+
+AT_ONCE = 8
+ANSWER_SECONDS = 30
+READERS = ("citizen", "clerk", "officer", "operator")
+MOST_PAGES = 30
+"""Of one person."""
+
+PICTURE = _picture()
+
+_LINK = re.compile(r'href="(/[^"#?]*)')
+_NOT_READ = re.compile(r"/(login|logout|oauth|static|api)\b")
+_FILE = re.compile(r'(?:src|href)="(/static/[^"#]+\.(?:js|css)[^"#]*|/static/build/[^"#]+)')
+_NAME = re.compile(r"(?<=/)([^/]*\d[^/]*|(?<=/items/)[^/]+)")
+"""What names one thing among many of its kind."""
+
+
+class Steady:
+    """Each round somebody files a case and reads it. Every third case begins as a draft and has documents, and every
+    second one is decided and rated. Every fourth time somebody signs in, or renews a token."""
+
+    def __init__(self, people: People, base: str) -> None:
+        self._base = base
+        item = httpx2.get(f"{base}/api/v1/items/{ITEM}").raise_for_status().json()
+        self._form = item["example"]
+        self._documents = [document["code"] for document in item["documents"] if document["required"]]
+        self._programs = {name: people.sign_in(name) for name in READERS}
+        self._renewing = threading.Lock()
+        self._cookies = {name: citizen_pages.sign_in(base, name) for name in READERS}
+        self._own = threading.local()
+        self._rounds = count()
+        self._pages: list[tuple[str, str]] = []
+        self._kept: dict[str, bytes] = {}
+        self.missing: set[str] = set()
+        """What pages link to, and the gateway that was asked does not have."""
+        self.cases: set[str] = set()
+        """The number of every case that a filing was answered with."""
+        self.answered: Counter[str] = Counter()
+        self.repeated: Counter[str] = Counter()
+        """What was asked once more, because the connection had ended without an answer."""
+        self.failed: list[str] = []
+        """When, what was asked, and what came instead of an answer."""
+
+    def measure(self, seconds: float) -> float:
+        """How many rounds a second are done when everybody begins the next at once. At this limit a request may be
+        refused."""
+        begun, before = time.monotonic(), len(self.cases)
+        with self._working(0):
+            threading.Event().wait(seconds)
+        self.failed.clear()
+        return (len(self.cases) - before) / (time.monotonic() - begun)
+
+    @contextmanager
+    def at(self, rate: float) -> Iterator[None]:
+        """So many rounds a second, until the block is left and all is answered."""
+        with self._working(1 / rate):
+            yield
+
+    def require_answers(self) -> None:
+        assert not self.failed, "\n".join(self.failed)
+
+    def find_pages(self) -> None:
+        """Go wherever links and the API's description lead, once to each kind of page."""
+        with ThreadPoolExecutor(len(READERS)) as pool:
+            self._pages = [page for pages in pool.map(self._find, READERS) for page in pages]
+
+    def open_all(self) -> None:
+        """Open every page that was found, and fetch what they link to for a browser."""
+        self.missing.clear()
+        with ThreadPoolExecutor(AT_ONCE // 2) as pool:
+            opened = list(pool.map(lambda page: self._read(*page), self._pages))
+            linked = {address for page in opened if page for address in _FILE.findall(page.text)}
+            list(pool.map(self._fetch, linked))
+
+    def _fetch(self, address: str) -> None:
+        """What a browser keeps has to be the same whoever gave it, as nobody asks for it again."""
+        ask = partial(self._connection.get, address)
+        file = self._note(address, ask, may_repeat=True, counted="fetch a file", unless=httpx2.codes.NOT_FOUND)
+        if file and file.status_code == httpx2.codes.NOT_FOUND:
+            self.missing.add(address)
+        elif file and "max-age" in file.headers["cache-control"]:
+            first = self._kept.setdefault(address, file.content)
+            if first != file.content:
+                self._fail(address, "a browser may keep what another release has given under this address")
+
+    @contextmanager
+    def _working(self, pause: float) -> Iterator[None]:
+        """`pause` is between the beginnings of two rounds, whoever does them."""
+        over = threading.Event()
+        with ThreadPoolExecutor(AT_ONCE) as pool:
+            working = [pool.submit(self._work, over, place * pause, AT_ONCE * pause) for place in range(AT_ONCE)]
+            try:
+                yield
+            finally:
+                over.set()
+        for one in working:
+            one.result()
+
+    def _work(self, over: threading.Event, first: float, every: float) -> None:
+        """One person, who begins a round every so many seconds, or later if the last one took longer."""
+        due = time.monotonic() + first
+        while not over.wait(max(0, due - time.monotonic())):
+            due = max(due + every, time.monotonic())
+            self._do_round(next(self._rounds))
+
+    def _do_round(self, number: int) -> None:
+        draft = self.begin_draft() if number % 3 == 0 else None
+        filed = self.submit_draft(draft) if draft else self._file()
+        if filed:
+            case = filed.json()["number"]
+            address = f"/api/v1/cases/{case}"
+            self._ask("read", "citizen", "GET", address)
+            self._read("citizen", f"/cases/{case}")
+            if number % 2:
+                self._ask("accept", "clerk", "POST", f"{address}/actions", json={"action": "accept"})
+                self._ask("approve", "officer", "POST", f"{address}/actions", json={"action": "approve"})
+                self._ask("rate", "citizen", "POST", f"{address}/rating", json={"score": 1 + number // 2 % 5})
+        if number % 4 == 0:
+            self._sign_in()
+        elif number % 4 == 2:
+            self._renew(READERS[number // 4 % len(READERS)])
+
+    def _file(self) -> httpx2.Response | None:
+        wanted = {"item": ITEM, "form": self._form}
+        filed = self._ask("file", "citizen", "POST", "/api/v1/cases", json=wanted, key=str(uuid.uuid4()))
+        if filed:
+            self.cases.add(filed.json()["number"])
+        return filed  # type: ignore[no-any-return]
+
+    def begin_draft(self) -> str:
+        """Return its address, or nothing if that fails."""
+        begun = self._ask("begin a draft", "citizen", "POST", "/api/v1/drafts", json={"item": ITEM, "form": {}})
+        if not begun:
+            return ""
+        draft = begun.json()
+        address = f"/api/v1/drafts/{draft['id']}"
+        typed = {"base": draft["revision"], "changes": self._form}
+        self._ask("save a draft", "citizen", "PATCH", address, json=typed)
+        for document in self._documents:
+            sent, file = {"document": document}, {"file": ("scan.png", PICTURE, "image/png")}
+            self._ask("hand in a document", "citizen", "POST", f"{address}/documents", data=sent, files=file)
+        return address
+
+    def submit_draft(self, address: str) -> httpx2.Response | None:
+        """As the API says: whoever began with a former version of the item goes on with the new one."""
+        submit = partial(self._ask, "submit a draft", "citizen", "POST", f"{address}/submission")
+        submitted = submit(unless=httpx2.codes.CONFLICT)
+        if submitted and submitted.status_code == httpx2.codes.CONFLICT:
+            self._ask("go on with a draft", "citizen", "POST", f"{address}/renewal")
+            submitted = submit()
+        if submitted:
+            self.cases.add(submitted.json()["number"])
+        return submitted  # type: ignore[no-any-return]
+
+    def _sign_in(self) -> None:
+        try:
+            sign_in(self._base, APP, "citizen2", PASSWORD).close()
+        except (SignInFailed, httpx2.HTTPError) as error:
+            self._fail("sign in", repr(error))
+        else:
+            self.answered["sign in"] += 1
+
+    def _renew(self, username: str) -> None:
+        """By a refresh token, each of which works once."""
+        program = self._programs[username]
+        with self._renewing:
+            try:
+                program.refresh_token(program.metadata["token_endpoint"])
+            except (OAuthError, httpx2.HTTPError) as error:
+                self._fail("renew a token", repr(error))
+            else:
+                self.answered["renew a token"] += 1
+
+    def _find(self, reader: str) -> list[tuple[str, str]]:
+        described = self._get(reader, "/api/openapi.json").json()["paths"]
+        waiting = ["/", *(path for path, methods in described.items() if "get" in methods and "{" not in path)]
+        met, found = set(waiting), []
+        for path in waiting:
+            answer = self._get(reader, path)
+            if answer.status_code != httpx2.codes.OK or _asks_to_sign_in(answer):
+                continue
+            found.append((reader, path))
+            if len(found) == MOST_PAGES:
+                break
+            for link in _LINK.findall(answer.text) if "text/html" in answer.headers["content-type"] else ():
+                if not _NOT_READ.match(link) and (kind := _NAME.sub("", link)) not in met:
+                    met.add(kind)
+                    waiting.append(link)
+        return found
+
+    def _read(self, reader: str, path: str) -> httpx2.Response | None:
+        return self._note(f"{reader} opens {path}", partial(self._get, reader, path), may_repeat=True, counted="read")
+
+    def _get(self, reader: str, path: str) -> httpx2.Response:
+        """As a program, or as a browser."""
+        if path.startswith("/api/"):
+            return self._connection.get(path, headers=self._authorization(reader))
+        headers = {"Accept": "text/html", "Cookie": self._cookies[reader]}
+        return self._connection.get(path, headers=headers, follow_redirects=True)
+
+    def _ask(self, what: str, who: str, method: str, path: str, *, key: str = "", unless: int = 0, **sent: Any) -> Any:
+        headers = self._authorization(who) | ({"Idempotency-Key": key} if key else {})
+        ask = partial(self._connection.request, method, path, headers=headers, **sent)
+        return self._note(what, ask, may_repeat=bool(key) or method == "GET", counted=what, unless=unless)
+
+    def _note(self, what: str, ask: Any, *, may_repeat: bool, counted: str, unless: int = 0) -> httpx2.Response | None:
+        """Return the answer, or nothing if it is a failure. `unless` is a status that is none."""
+        try:
+            response = ask()
+        except httpx2.TimeoutException as error:
+            self._fail(what, repr(error))
+        except httpx2.TransportError as error:
+            if may_repeat:
+                self.repeated[counted] += 1
+                return self._note(what, ask, may_repeat=False, counted=counted, unless=unless)
+            self._fail(what, repr(error))
+        else:
+            if response.is_success and not _asks_to_sign_in(response):
+                self.answered[counted] += 1
+                return response  # type: ignore[no-any-return]
+            if response.status_code == unless:
+                return response  # type: ignore[no-any-return]
+            self._fail(what, f"{response.status_code} from {response.url.path} {response.text[:300]}")
+        return None
+
+    def _fail(self, what: str, why: str) -> None:
+        self.failed.append(f"{time.strftime('%H:%M:%S')} {what}: {why}")
+
+    def _authorization(self, who: str) -> dict[str, str]:
+        return {"Authorization": f"Bearer {self._programs[who].token['access_token']}"}
+
+    @property
+    def _connection(self) -> httpx2.Client:
+        """Each person's own, which stays open, as that of a browser or a proxy."""
+        if not hasattr(self._own, "connection"):
+            self._own.connection = httpx2.Client(base_url=self._base, timeout=ANSWER_SECONDS, trust_env=False)
+        return self._own.connection  # type: ignore[no-any-return]
+
+
+def _asks_to_sign_in(response: httpx2.Response) -> bool:
+    """Whether the session is lost, which a page says by leading to another."""
+    return response.url.path.startswith("/login")

@@ -1,0 +1,110 @@
+"""A department's program in a bad week: one event ends it each time, or its database is away for a night."""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, closing
+from pathlib import Path
+from typing import Any
+
+import psycopg2
+import pytest
+
+from contracts.envelope import Envelope
+from contracts.topology import DELIVERY_LIMIT
+from departments import Subscriber, TryLater
+from onehall.local.platform import Platform
+from tests.support.messaging.department_broker import Command, Proxy, Queue, event, numbers, running
+from tests.support.servers.processes import SLOW, wait_until
+
+pytestmark = pytest.mark.long
+
+MORE_THAN_IT_FETCHES = 80
+
+DYING = """
+import os, signal, sys
+from departments import SqliteDedupe, Subscriber
+
+def handle(envelope):
+    print(envelope.subject, flush=True)
+    if envelope.subject == "N-3":
+        os.kill(os.getpid(), signal.SIGKILL)
+    if envelope.subject == "the last":
+        subscriber.stop()
+
+while os.fork():
+    if os.wait()[1] == 0:
+        sys.exit()
+subscriber = Subscriber(*sys.argv[1:3], SqliteDedupe(sys.argv[3]))
+subscriber.run(handle)
+"""
+"""It begins anew whenever it was killed."""
+
+
+@pytest.fixture
+def queue(platform: Platform) -> Iterator[Queue]:
+    with closing(Queue(platform.environment["AMQP_URI"])) as queue:
+        yield queue
+
+
+def test_of_all_events_only_the_one_that_ends_its_program_becomes_a_dead_letter(
+    platform: Platform, queue: Queue, tmp_path: Path
+) -> None:
+    queue.put(*(event(number) for number in range(MORE_THAN_IT_FETCHES)))
+    uri = platform.environment["AMQP_URI"]
+    program = Command(uri, uri, queue.name, str(tmp_path / "handled"), program=(sys.executable, "-c", DYING))
+    dead: list[bytes] = []
+    wait_until("there is a dead letter", lambda: bool(dead.extend(queue.dead()) or dead), 2 * SLOW)
+    queue.put(event(0, subject="the last"))
+    code, output, _ = program.end()
+    handled = output.splitlines()
+    assert [json.loads(body)["subject"] for body in dead + queue.dead()] == ["N-3"]
+    # when it begins anew, it may take two deliveries until it reads the event alone
+    assert handled.count("N-3") > DELIVERY_LIMIT // 2
+    others = [subject for subject in numbers(MORE_THAN_IT_FETCHES) if subject != "N-3"]
+    assert [subject for subject in handled if subject != "N-3"] == [*others, "the last"]
+    assert (code, queue.count()) == (0, 0)
+
+
+def test_a_night_without_a_database_loses_and_doubles_nothing(platform: Platform, queue: Queue) -> None:
+    """The pauses are short, and the connection is lost as often as the broker takes an event back in a night."""
+    server, tries, attempts = platform.environment["ONEHALL_RATING_DATABASE_URL"], 5, 0
+
+    def handle(envelope: Envelope) -> None:
+        nonlocal attempts
+        attempts += 1
+        try:
+            execute(database.uri, "INSERT INTO steps (subject) VALUES (%s) RETURNING id", envelope.subject)
+        except psycopg2.OperationalError as error:
+            raise TryLater("the database is away") from error
+
+    def steps() -> list[str]:
+        return [subject for _, subject in execute(server, "SELECT id, subject FROM steps ORDER BY id")]
+
+    execute(server, "CREATE TABLE steps (id serial, subject text); SELECT 1")
+    with ExitStack() as stack:
+        stack.callback(execute, server, "DROP TABLE steps; SELECT 1")
+        database = stack.enter_context(closing(Proxy(server)))
+        line = stack.enter_context(closing(Proxy(platform.environment["AMQP_URI"])))
+        stack.enter_context(running(Subscriber(line.uri, queue.name, tries=tries, retry_seconds=(0.01,)), handle))
+        queue.put(event(0))
+        wait_until("it works", lambda: steps() == ["N-0"])
+        database.close()
+        queue.put(*(event(number) for number in range(1, MORE_THAN_IT_FETCHES)))
+        for _ in range(16):
+            enough = attempts + tries + 1
+            wait_until("it was tried more often than what fails", lambda enough=enough: attempts >= enough)
+            line.cut()
+        database = stack.enter_context(closing(Proxy(server)))
+        wait_until("the last one is handled", lambda: steps()[-1] == f"N-{MORE_THAN_IT_FETCHES - 1}")
+        assert steps() == numbers(MORE_THAN_IT_FETCHES)
+    assert queue.dead() == []
+    assert queue.count() == 0
+
+
+def execute(address: str, statement: str, *values: str) -> list[tuple[Any, ...]]:
+    with closing(psycopg2.connect(address)) as connection, connection, connection.cursor() as cursor:
+        cursor.execute(statement, values)
+        return cursor.fetchall()

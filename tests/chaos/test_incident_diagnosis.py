@@ -1,0 +1,202 @@
+"""Each fault is made on purpose and looked at as an operator would, with `onehall` alone: it is named, with who is hurt
+and what comes next, and it is gone from the answer soon after its cause."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import Any
+
+import httpx2
+import psycopg2
+import pytest
+
+from cli.doctor import command
+from onehall.local.platform import Platform
+from onehall.local.state import ROOT
+from tests.chaos.faults import memory_alarm, pids, stopped
+from tests.chaos.ports import OWN_PORT
+from tests.support.factories.demo_users import People
+from tests.support.fakes.smtp import Controller
+from tests.support.servers.command_line import call_command
+from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import SLOW, wait_until
+from tests.support.servers.read_only_database import all_sessions_read_only
+
+pytestmark = pytest.mark.long
+
+
+def ask(platform: Platform, *arguments: str) -> tuple[int, dict[str, dict[str, Any]]]:
+    """The exit code, and the lines by what they are about."""
+    code, out, err = call_command(platform.environment, *arguments, "--json")
+    assert out, err
+    return code, {line["what"]: line for line in json.loads(out)["lines"]}
+
+
+def wrong(platform: Platform) -> dict[str, dict[str, Any]]:
+    code, lines = ask(platform, "doctor")
+    found = {what: line for what, line in lines.items() if line["state"] == "wrong"}
+    assert (code == 1) == bool(found)
+    return found
+
+
+def require_told(platform: Platform, *expected: str) -> dict[str, dict[str, Any]]:
+    """Wait until `doctor` names these, each with who is hurt and the next command."""
+
+    def told() -> dict[str, dict[str, Any]] | None:
+        found = wrong(platform)
+        return found if set(expected) <= found.keys() else None
+
+    found = wait_until(f"`onehall doctor` names {', '.join(expected)}", told)
+    assert all(found[what]["hurt"] and found[what]["next"] for what in expected)
+    return found
+
+
+def require_well(platform: Platform) -> None:
+    wait_until("`onehall doctor` finds nothing wrong", lambda: not wrong(platform))
+
+
+def test_a_process_that_is_gone(platform: Platform, people: People) -> None:
+    people.file_until_answered()
+    require_well(platform)
+    with stopped(platform, "rating"):
+        assert "rate" in require_told(platform, "rating")["rating"]["hurt"]
+    require_well(platform)
+
+
+def test_a_process_that_ends_again_and_again_stands_in_the_status(platform: Platform, people: People) -> None:
+    victim = platform.pids("notify")[0]
+    os.kill(victim, signal.SIGKILL)
+    wait_until("supervisor has started it again", lambda: victim not in platform.pids("notify"))
+    platform.start("notify")
+    status = [sys.executable, "-m", "onehall.local", "status", "--state", str(platform.state.folder)]
+    done = subprocess.run(status, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert "ended by itself: notify" in done.stderr
+    assert "ended by itself" not in done.stdout, "programs read the rows alone"
+
+
+def test_a_broker_that_is_gone(platform: Platform, people: People) -> None:
+    before = pids(platform)
+    with stopped(platform, "broker"):
+        number = wait_until("the gateway has noticed", lambda: people.file().json().get("number"))
+        assert require_told(platform, "broker")["broker"]["since"]
+        code, lines = ask(platform, "events", "queues")
+        assert (code, lines["outbox of cases"]["waiting"] > 0) == (2, True)
+        assert ask(platform, "case", "show", number)[1]["1 case.submitted"]["says"].startswith("not published yet")
+    require_well(platform)
+    wait_until("all have heard of the case", lambda: has_arrived(platform, number))
+    assert pids(platform) == before
+
+
+def test_an_alarm_of_the_broker_before_anybody_needs_it(platform: Platform, people: People) -> None:
+    people.file_until_answered()
+    require_well(platform)
+    with memory_alarm(platform):
+        found = require_told(platform, "broker's memory and disk")["broker's memory and disk"]
+        assert list(wrong(platform)) == ["broker's memory and disk"]
+        assert found["says"].startswith("memory-alarm")
+        assert found["values"]["fault"] == "memory-alarm"
+    require_well(platform)
+
+
+def has_arrived(platform: Platform, number: str) -> bool:
+    code, lines = ask(platform, "case", "show", number)
+    heard = lines["1 case.submitted"].get("subscribers", {})
+    return code == 0 and heard.get("notify") == heard.get("rating") == "done" and "by mail" in lines
+
+
+def test_databases_that_take_no_writes(platform: Platform, people: People) -> None:
+    with all_sessions_read_only(platform):
+        found = require_told(platform, "database cases", "database identity")
+        says = "read-only: default_transaction_read_only of the configuration file is on"
+        assert found["database cases"]["says"] == says
+        assert "can read" in found["database cases"]["hurt"]
+        code, _, err = call_command(platform.environment, "client", "disable", "rp-test")
+        assert (code, "read-only" in err) == (2, True)
+    require_well(platform)
+
+
+@pytest.mark.parametrize("statement", ["LOCK TABLE cases", "SELECT FROM cases WHERE number = %s FOR UPDATE"])
+def test_a_lock_that_somebody_forgot(platform: Platform, people: People, statement: str) -> None:
+    number = people.file_until_answered()
+    url = platform.environment["ONEHALL_CASES_DATABASE_URL"]
+    with ThreadPoolExecutor() as pool, closing(psycopg2.connect(url, application_name="psql")) as forgotten:
+        with forgotten.cursor() as cursor:
+            cursor.execute(statement, [number] if "%s" in statement else None)
+        acting = pool.submit(people.act, "citizen", number, "withdraw")
+        found = require_told(platform, "lock in database cases")["lock in database cases"]
+        assert list(wrong(platform)) == ["lock in database cases"]
+        assert found["values"]["pid"] == forgotten.info.backend_pid
+        assert found["since"]
+        assert "psql" in found["says"]
+        assert not {number, "SELECT FROM", "LOCK TABLE"} & set(json.dumps(found).split()), "no query is shown"
+        (ending,) = re.findall(r'"(SELECT pg_terminate_backend[^"]+)"', found["next"])
+        with closing(psycopg2.connect(url)) as operator, operator.cursor() as cursor:
+            cursor.execute(ending)
+        assert acting.result().status_code in {httpx2.codes.OK, httpx2.codes.SERVICE_UNAVAILABLE}
+    people.file_until_answered()
+    require_well(platform)
+
+
+class Refusing:
+    """A mail server that does not want to hear from us."""
+
+    async def handle_EHLO(  # noqa: N802
+        self, _server: Any, _session: Any, _envelope: Any, _hostname: str, _responses: list[str]
+    ) -> list[str]:
+        return ["554 your address is on a list"]
+
+    async def handle_HELO(self, _server: Any, _session: Any, _envelope: Any, _hostname: str) -> str:  # noqa: N802
+        return "554 your address is on a list"
+
+
+@pytest.fixture
+def refusing_mail_server(platform: Platform) -> Iterator[None]:
+    """In the place of the platform's own."""
+    with stopped(platform, "stand-ins"):
+        server = Controller(Refusing(), hostname="127.0.0.1", port=platform.ports["smtp"], ready_timeout=SLOW)
+        server.start()
+        try:
+            yield
+        finally:
+            server.stop()
+
+
+@pytest.mark.usefixtures("refusing_mail_server")
+def test_a_mail_server_that_refuses_us(platform: Platform, people: People) -> None:
+    people.file_until_answered()
+    found = require_told(platform, "mail server")["mail server"]
+    assert found["is_theirs"]
+    assert "554" in found["says"]
+
+
+def fill(path: Path) -> None:
+    with path.open("wb", buffering=0) as file, suppress(OSError):
+        while True:
+            file.write(bytes(1 << 20))
+
+
+@pytest.mark.skipif(os.getuid() != 0, reason="only root may mount a small disk")
+def test_a_disk_that_is_full_and_has_room_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(command, "LEAST_FREE_BYTES", 100_000_000)
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", tmp_path], check=True)
+    try:
+        with fresh(tmp_path / "state", OWN_PORT) as small:
+            small.up()
+            require_well(small)
+            fill(tmp_path / "filling")
+            assert "0.0 GB free" in require_told(small, "disk")["disk"]["says"]
+            code, _, err = call_command(small.environment, "client", "disable", "rp-test")
+            assert (code, "disk" in err, "is the platform running" in err) == (2, True, False)
+            (tmp_path / "filling").unlink()
+            require_well(small)
+    finally:
+        subprocess.run(["umount", "--lazy", tmp_path], check=True)

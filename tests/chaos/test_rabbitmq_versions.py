@@ -1,0 +1,78 @@
+"""The story and the accounts at other versions of RabbitMQ than the installed one: those of other Debian releases, and
+the one of Compose."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from deploy.setup.binaries import CONDAS, ONLY_CONDA_FORGE
+from onehall.local.state import ROOT
+
+RELEASES = {"trixie": "4.0", "forky": "4.3"}
+COMPOSE = "4.1"
+"""No Debian release has this version, but conda-forge does."""
+SPEAK_TO_THE_BROKER = (
+    "tests/integration/chassis/messaging/test_broker_accounts.py",
+    "tests/integration/chassis/runtime/test_event_handlers.py",
+)
+PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 300
+
+pytestmark = pytest.mark.long
+
+
+def install_from_debian(release: str, folder: Path) -> None:
+    if os.geteuid() != 0 or not shutil.which("apt-get"):
+        pytest.skip("it takes root and a Debian to get this version")
+    subprocess.run(["sh", "deploy/setup/another-broker.sh", str(folder), release], cwd=ROOT, check=True)
+
+
+def install_from_conda(folder: Path) -> None:
+    conda = next(filter(None, map(shutil.which, CONDAS)), None)
+    if not conda:
+        pytest.skip("it takes a conda to get this version")
+    installed, programs = folder / "installed", folder / "bin"
+    if not installed.exists():
+        wanted = ("--prefix", installed, *ONLY_CONDA_FORGE, f"rabbitmq-server={COMPOSE}")
+        subprocess.run([conda, "create", "--yes", "--quiet", *wanted], check=True)
+    programs.mkdir(exist_ok=True)
+    for name in ("rabbitmq-server", "rabbitmqctl"):
+        script = programs / name
+        # it would take the Erlang of the system
+        script.write_text(f'#!/bin/sh\nPATH="{installed}/bin:$PATH" exec "{installed}/lib/rabbitmq/sbin/{name}" "$@"\n')
+        script.chmod(0o755)
+
+
+@pytest.fixture(params=[*RELEASES.values(), COMPOSE])
+def settings(request: pytest.FixtureRequest) -> dict[str, str]:
+    """The environment of a platform with this broker."""
+    folder = ROOT / "var" / "brokers" / request.param
+    folder.mkdir(parents=True, exist_ok=True)
+    release = next((release for release, version in RELEASES.items() if version == request.param), None)
+    if release:
+        install_from_debian(release, folder)
+    else:
+        install_from_conda(folder)
+    programs = folder / "bin"
+    version = subprocess.run([programs / "rabbitmqctl", "version"], capture_output=True, text=True, check=True).stdout
+    assert version.startswith(f"{request.param}.")
+    state = folder / "state"
+    shutil.rmtree(state, ignore_errors=True)
+    return {"ONEHALL_BROKER_PROGRAMS": str(programs), "ONEHALL_STATE": str(state), "ONEHALL_PORT": str(PORT)}
+
+
+def succeeds(settings: dict[str, str], *module: str) -> bool:
+    return (
+        subprocess.run([sys.executable, "-m", *module], cwd=ROOT, env=os.environ | settings, check=False).returncode
+        == 0
+    )
+
+
+def test_the_story_is_played_and_accounts_hold(settings: dict[str, str]) -> None:
+    assert succeeds(settings, "onehall.local", "demo")
+    assert succeeds(settings, "pytest", "--quiet", *SPEAK_TO_THE_BROKER)

@@ -1,0 +1,79 @@
+"""People work with today's platform while it goes back to a released version, as the guide says, and is upgraded again
+later."""
+
+from __future__ import annotations
+
+import gc
+import re
+from contextlib import ExitStack
+
+import httpx2
+import pytest
+import yaml
+
+from bench.released.versions import RELEASED
+from contracts import topology
+from onehall.local.state import ROOT
+from tests.chaos.load import under_load
+from tests.chaos.rolling_upgrade import Rolling, has_history_of, released, today
+from tests.conftest import PORT, STATE
+from tests.support.checks.ledger import Ledger
+from tests.support.factories.demo_users import People
+from tests.support.servers.command_line import run_command
+from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import wait_until
+
+pytestmark = [pytest.mark.slow, pytest.mark.long]
+
+BACK = re.search(r"```yaml\n(services:.*?)```", (ROOT / "docs" / "upgrade.md").read_text(), re.DOTALL)[1]
+"""The file `back.yml` in the guide."""
+NEED_BACK = RELEASED[:3]
+"""The releases whose migration fails on a newer schema."""
+
+
+@pytest.mark.parametrize("commit", RELEASED)
+def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
+    if not has_history_of(commit):
+        pytest.skip(f"the history of this checkout does not reach back to {commit}")
+    with fresh(STATE / f"test-back-to-{commit}", PORT + 120) as platform, ExitStack() as stack:
+        platform.up_servers()
+        platform.migrate()
+        run_command(platform.environment, "demo", "seed")
+        old, new = released(commit, platform), today(platform)
+        processes = Rolling(platform, replicas=1)
+        stack.enter_context(processes.open())
+        processes.start(new, new.programs)
+        people, ledger = People(platform), Ledger(platform, {})
+        stack.callback(people.leave)
+        pass_migration(old, ledger, commit)
+        with under_load(people, at_once=2) as load:
+            for name in ("gateway", *(name for name in old.programs if name != "gateway")):
+                processes.roll(old, [name], lambda: None)
+            processes.end(new.programs.keys() - old.programs.keys())
+            load.wait_for_more(4)
+        assert httpx2.codes.INTERNAL_SERVER_ERROR not in load.answers
+        wait_until("outboxes, parking and queues are empty", ledger.is_quiet)
+        dead = run_command(platform.environment, "events", "list-dead").splitlines()
+        assert not {line.split("\t")[2] for line in dead} & {*old.events}, "it could not read what it knew"
+
+        # what the former release did not know has its effect after the next upgrade
+        for names in (new.programs.keys() - {"gateway"}, ["gateway"]):
+            processes.roll(new, names, lambda: None)
+        run_command(platform.environment, "events", "redrive", "--all")
+        ledger.require_one_effect_each(load.cases)
+    gc.collect()
+
+
+def pass_migration(old, ledger, commit):
+    """Do what the guide says for Compose, whose containers wait for the migration of the former release."""
+
+    def revisions():
+        return [ledger.query(service, "SELECT version_num FROM alembic_version") for service in topology.SERVICES]
+
+    before = revisions()
+    if commit in NEED_BACK:
+        service = yaml.safe_load(BACK)["services"]["migrate"]
+        assert "Can't locate revision" in old.execute(*service["entrypoint"])
+    else:
+        old.run("chassis.migrate")
+    assert revisions() == before

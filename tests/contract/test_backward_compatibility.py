@@ -1,0 +1,161 @@
+"""A program written against a released version still works: everything that this version offered still exists, and
+nothing has become stricter.
+
+The folder `released` has the descriptions of these versions. Events and names of the second release are in those of the
+third.
+"""
+
+from __future__ import annotations
+
+import copy
+import inspect
+import json
+import re
+
+import pytest
+
+from cli.__main__ import onehall
+from contracts.asyncapi import document as asyncapi
+from contracts.release import VERSION
+from departments.__main__ import main as subscribe
+from departments.answering import main as answer
+from departments.dead import main as dead
+from departments.triggering import main as trigger
+from gateway.api.authentication import SCOPES
+from services.cases.service import CasesService
+from services.identity.service import IdentityService
+from services.notify.service import NotifyService
+from services.rating.service import RatingService
+from tests.contract import public_interface
+from tests.contract.breaking_changes import Comparison
+from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.repository import ROOT
+
+RELEASED = ROOT / "tests/contract/released"
+API = ("openapi", "openapi-second", "openapi-third", "openapi-fourth")
+COMMANDS = (
+    (onehall, "onehall"),
+    (subscribe, "onehall-subscribe"),
+    (dead, "onehall-dead"),
+    (trigger, "onehall-trigger"),
+    (answer, "onehall-answer"),
+)
+BOUNDS = {"ge": "minimum", "le": "maximum"}
+"""The names of limits in the descriptions of the first release, with the names that the same limits have now."""
+
+STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'string'}"
+"""The only difference that breaks no program. Before 0.4 the member was described as null and nothing else, which the
+usual generators of clients cannot read. The answer is still null."""
+
+
+def released(name):
+    def named(members):
+        return {BOUNDS.get(name, name): value for name, value in members}
+
+    return json.loads((RELEASED / f"{name}.json").read_text(), object_pairs_hook=named)
+
+
+@pytest.fixture(scope="module")
+def openapi():
+    return make_door(FakeRpc({})).get("/api/openapi.json").json()
+
+
+@pytest.mark.parametrize("release", API)
+def test_the_api_takes_and_gives_what_it_did(openapi, release):
+    assert list(Comparison(released(release), openapi).operations()) == ([STILL_NULL] if release in API[:3] else [])
+
+
+@pytest.mark.parametrize("release", API)
+def test_generated_clients_keep_their_classes_and_functions(openapi, release):
+    before = released(release)
+    assert before["components"]["schemas"].keys() <= openapi["components"]["schemas"].keys()
+    for path, operations in before["paths"].items():
+        for method, operation in operations.items():
+            assert openapi["paths"][path][method]["operationId"] == operation["operationId"]
+
+
+def test_a_text_may_be_written_otherwise_than_its_format_says(openapi):
+    """Programs of the first release may send a day as `2026年1月5日`, although the description now names a format. The
+    gateway must accept this. The service that reads the text reports errors in it."""
+    door, headers = make_door(FakeRpc()), bearer(scope=" ".join(SCOPES))
+    always = set(formats_told(released("openapi-second")))
+    told = set(formats_told(openapi)) - always
+    assert told > {("post", "/api/v1/mandates", "until"), ("get", "/api/v1/cases", "from")}
+    for method, path, name in sorted(told):
+        address = re.sub(r"{\w+}", "x", path)
+        members = {} if f"{{{name}}}" in path else {name: "x"}
+        sent = {"params": members} if method == "get" else {"json": members}
+        answer = door.request(method, address, headers=headers, **sent)
+        faults = answer.json().get("errors", ()) if answer.status_code == 422 else ()
+        named = {fault.get("parameter") or fault["pointer"].removeprefix("/") for fault in faults}
+        assert name not in named, (method, path, name)
+
+
+def formats_told(document):
+    """Yield the texts for which the API's description names a `format`. Each is a tuple: method, path, and name of the
+    parameter or member."""
+    for path, operations in document["paths"].items():
+        for method, operation in operations.items():
+            sent = {each["name"]: each["schema"] for each in operation.get("parameters", ())}
+            body = operation.get("requestBody", {}).get("content", {}).get("application/json", {}).get("schema", {})
+            shape = document["components"]["schemas"].get(body.get("$ref", "").rpartition("/")[2], {})
+            for name, schema in (sent | shape.get("properties", {})).items():
+                if any("format" in form for form in (schema, *schema.get("anyOf", ()))):
+                    yield method, path, name
+
+
+@pytest.mark.parametrize(
+    ("place", "change", "fault"),
+    [
+        (("parameters", 0), {"required": True}, "demands"),
+        (("parameters", 0), {"name": "another"}, "no longer takes"),
+        (("responses",), {"200": {}}, "no longer answers with"),
+    ],
+)
+def test_a_change_that_breaks_programs_is_found(openapi, place, change, fault):
+    changed = copy.deepcopy(openapi)
+    found = changed["paths"]["/api/v1/items"]["get"]
+    for key in place:
+        found = found[key]
+    found.update(change)
+    assert any(fault in each for each in Comparison(released("openapi"), changed).operations())
+
+
+@pytest.mark.parametrize("release", ["asyncapi", "asyncapi-third", "asyncapi-fourth"])
+def test_events_say_what_they_did(release):
+    old, new = released(release), asyncapi(VERSION, "https://hall.example")
+    schemas = Comparison(old, new)
+    assert old["channels"].keys() <= new["channels"].keys()
+    for name, message in old["components"]["messages"].items():
+        payload = new["components"]["messages"][name]["payload"]
+        assert list(schemas.given(name, message["payload"], payload)) == []
+
+
+@pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
+def test_the_commands_take_what_they_did(release):
+    now = {}
+    for command, name in COMMANDS:
+        now.update(public_interface.commands(command, name))
+    for name, parameters in released(release)["commands"].items():
+        for parameter, facts in parameters.items():
+            assert parameter in now[name], f"{name} {parameter}"
+            assert set(facts) - {"is required"} <= set(now[name][parameter]), f"{name} {parameter}"
+        demanded = {parameter for parameter, facts in now[name].items() if "is required" in facts}
+        assert demanded <= {parameter for parameter, facts in parameters.items() if "is required" in facts}, name
+
+
+@pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
+def test_the_packages_hold_the_names_that_they_did(release):
+    now = dict(public_interface.names("contracts")) | dict(public_interface.names("departments"))
+    gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
+    assert {module: names for module, names in gone.items() if names} == {}
+
+
+def test_the_gateways_of_all_releases_can_call_the_services():
+    """During an upgrade, the old gateway runs beside the new services. The folder `released` has the calls of all
+    released gateways, each as the number of its arguments and the names of others."""
+    services = {each.name: each for each in (IdentityService, CasesService, NotifyService, RatingService)}
+    for name, calls in released("calls").items():
+        service, method = name.split(".")
+        for positional, *named in calls:
+            inspect.signature(getattr(services[service], method)).bind(*range(1 + positional), **dict.fromkeys(named))

@@ -1,0 +1,116 @@
+"""Somebody who came with 浙里办 and has no password does everything on the account pages."""
+
+from __future__ import annotations
+
+import html
+import re
+import secrets
+from collections.abc import Callable, Iterable, Iterator
+
+import httpx2
+import pyotp
+import pytest
+
+from onehall.local.platform import Platform
+from services.identity.demo_logins import ZHELIBAN, logins
+from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
+from tests.support.e2e.sent_messages import sent_texts as texts_to
+from tests.support.servers.processes import wait_until
+
+pytestmark = pytest.mark.slow
+
+NAME, PHONE = "王小明", "+8613900001001"
+BUTTON = "Sign in with Zheliban"
+PASSWORD = "blauer Regenschirm am Montag"
+SECURITY = "/account/security"
+
+
+class Visitor:
+    """Follows links and sends forms, as a browser without scripts does."""
+
+    def __init__(self, client: httpx2.Client) -> None:
+        self._client = client
+
+    def open(self, address: str) -> str:
+        return self._show(self._client.get(address))
+
+    def follow(self, text: str) -> str:
+        (address,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{text}</a>', self.page.text)
+        return self._show(self._client.get(self.page.url.join(html.unescape(address))))
+
+    def send(self, path: str, **typed: str) -> str:
+        """Send the last form of this page that posts to `path`, with its hidden fields."""
+        forms = re.findall(rf'<form [^>]*action="({path}(?:\?[^"]*)?)"(.*?)</form>', self.page.text, re.DOTALL)
+        action, form = forms[-1]
+        hidden = {
+            name: html.unescape(value) for name, value in re.findall(r'"hidden" name="(\w+)" value="(.*?)"', form)
+        }
+        return self._show(self._client.post(html.unescape(action), data=hidden | typed))
+
+    def _show(self, page: httpx2.Response) -> str:
+        """Keep the page that is shown now, and return its path."""
+        assert page.status_code == 200, page.text
+        self.page = page
+        return page.url.path
+
+
+@pytest.fixture
+def visitor(platform: Platform, issuer: str, onehall: Callable[..., str]) -> Iterator[Visitor]:
+    login = logins(platform.environment["ONEHALL_DEMO_LOGINS_URL"])[ZHELIBAN]
+    labels = [part for tag, text in login.label.items() for part in ("--label", f"{tag}={text}")]
+    settings = [part for field, value in login.settings.items() for part in ("--set", f"{field}={value}")]
+    onehall("upstream", "add", ZHELIBAN, "--kind", login.kind, *labels, *settings)
+    onehall("upstream", "open", ZHELIBAN)
+    with httpx2.Client(base_url=issuer, headers={"accept-language": "en"}, follow_redirects=True) as client:
+        # each replica of `identity` learns of the login by itself. They answer in turn, so poll a page with one call
+        page = client.get("/login/start").url
+        wait_until("the button", lambda: all(BUTTON in client.get(page).text for _ in range(6)))
+        yield Visitor(client)
+    onehall("upstream", "remove", ZHELIBAN, "--yes")
+
+
+def code_in(messages: Callable[[], Iterable[str]]) -> str:
+    return str(wait_until("a code", lambda: re.findall(r"(?<!\d)\d{6}(?!\d)", " ".join(messages())))[0])
+
+
+def test_an_account_without_a_password_does_everything(visitor, platform):
+    state, mail, phone = platform.state, f"{secrets.token_hex(6)}@example.org", f"+86137{secrets.randbelow(10**8):08}"
+    visitor.open("/account/")
+    visitor.follow(BUTTON)
+    visitor.follow(NAME)
+    assert visitor.send("/login/arrived") == "/account/"
+    for address in set(re.findall(r'href="(/account/[\w-]+)"', visitor.page.text)):
+        assert visitor.open(address) == address
+    visitor.open("/account/close")
+    assert visitor.send("/account/close", sure="yes") == "/login", "being signed in at the login is not enough"
+
+    assert visitor.open(f"{SECURITY}/app") == "/login"
+    assert 'name="password"' not in visitor.page.text
+    visitor.follow(BUTTON)
+    assert visitor.follow(NAME) == "/login/second"
+    earlier = set(texts_to(state, PHONE))
+    visitor.send("/login/second/send")
+    assert (
+        visitor.send("/login/second", code=code_in(lambda: set(texts_to(state, PHONE)) - earlier)) == f"{SECURITY}/app"
+    )
+
+    for way, address, messages in (("mail", mail, subjects_of_mails), ("sms", phone, texts_to)):
+        visitor.open(f"{SECURITY}/address/{way}")
+        visitor.send(f"{SECURITY}/address/{way}", address=address)
+        code = code_in(lambda: messages(state, address))  # noqa: B023 (it is called at once)
+        assert visitor.send(f"{SECURITY}/address/{way}/code", code=code) == SECURITY
+    assert phone[-4:] in visitor.page.text
+    assert f"{SECURITY}/remove" not in visitor.page.text, "the login is the only way in"
+
+    visitor.open(f"{SECURITY}/password")
+    assert visitor.send(f"{SECURITY}/password", new=PASSWORD, again=PASSWORD) == SECURITY
+    assert visitor.send(f"{SECURITY}/remove") == SECURITY
+    assert "Zheliban" not in visitor.page.text
+
+    visitor.open(f"{SECURITY}/app")
+    (secret,) = re.findall(r'class="oh-secret">([^<]+)<', visitor.page.text)
+    visitor.send(f"{SECURITY}/app", code=pyotp.TOTP(secret.replace(" ", "")).now())
+    visitor.open(SECURITY)
+    assert f"{SECURITY}/recovery-codes" in visitor.page.text
+    visitor.open("/account/close")
+    assert visitor.send("/account/close", sure="yes", password=PASSWORD) == "/account-closed"

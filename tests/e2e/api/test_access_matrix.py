@@ -1,0 +1,130 @@
+"""Calls every route that names an object, as each kind of caller, and checks who is allowed and what a refusal reveals.
+
+The table `tests/access_matrix/routes.yaml` says who may do what, and how to add a row.
+"""
+
+from __future__ import annotations
+
+import re
+import uuid
+from collections.abc import Callable, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+from functools import partial
+
+import httpx2
+import pytest
+import trustme
+
+from cli.demo.stories import ITEM
+from onehall.local.platform import Platform
+from services.identity.demo import PARTICULARS
+from tests.access_matrix import callers
+from tests.access_matrix.callers import AT_ONCE, OF_STRANGER, PEOPLE, Caller
+from tests.access_matrix.calls import SIGN_IN, Calls, Try
+from tests.access_matrix.department_objects import OfficeObjects
+from tests.access_matrix.objects import Objects
+from tests.access_matrix.partner_objects import PartnerObjects
+from tests.access_matrix.personal_objects import PersonalObjects
+from tests.access_matrix.routes import Addresses, addresses_of
+from tests.access_matrix.table import routes_of, rows
+from tests.support.fakes.case_systems import register_system
+from tests.support.fakes.webhook_endpoint import listening
+from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.rating.nightly_jobs import let_night_come
+from tests.variants import long
+
+pytestmark = pytest.mark.slow
+
+OUTSIDERS = ("stranger", "other-officer", "other-program")
+"""CI calls every route as every caller, but checks only for these that a refusal hides whether the object exists. They
+have the right role for most routes, so only the object itself can be the reason for refusing them."""
+
+
+@pytest.fixture(scope="module")
+def addresses() -> Addresses:
+    return addresses_of(make_door(FakeRpc()).app)
+
+
+@pytest.fixture(scope="module")
+def everybody(issuer: str, registration_token: str, onehall: Callable[..., str]) -> Iterator[Mapping[str, Caller]]:
+    system = register_system(onehall, f"system-{uuid.uuid4().hex[:12]}")
+    with callers.everybody(issuer, registration_token, system) as everybody:
+        yield everybody
+
+
+def personal(platform: Platform, everybody: Mapping[str, Caller], owner: str, officer: str) -> PersonalObjects:
+    id_number = str(PARTICULARS[PEOPLE[owner]].id_number)
+    return PersonalObjects(everybody[owner], everybody[officer], id_number, partial(let_night_come, platform))
+
+
+@pytest.fixture(scope="module")
+def objects(
+    platform: Platform,
+    everybody: Mapping[str, Caller],
+    issuer: str,
+    registration_token: str,
+    webhook_ca: trustme.CA,
+) -> Iterator[Objects]:
+    def register() -> str:
+        headers = {"Authorization": f"Bearer {registration_token}"}
+        said = {"client_name": "Library", "redirect_uris": ["https://library.example/callback"]}
+        answer = httpx2.post(f"{issuer}/oauth/register", json=said, headers=headers)
+        return str(answer.raise_for_status().json()["client_id"])
+
+    of_person = personal(platform, everybody, "citizen", "officer")
+    with listening(webhook_ca) as endpoint, closing(of_person) as of_citizen:
+        of_partner = PartnerObjects(everybody["partner"])
+        yield Objects(of_citizen, of_partner, OfficeObjects(everybody, endpoint.url, register))
+
+
+@pytest.fixture(
+    scope="module", params=[pytest.param(OUTSIDERS, id="outsiders compared"), long(None, id="all compared")]
+)
+def tries(
+    request: pytest.FixtureRequest, everybody: Mapping[str, Caller], objects: Objects, addresses: Addresses
+) -> list[Try]:
+    calls, table = Calls(everybody, objects, addresses, request.param), list(rows())
+    with ThreadPoolExecutor(AT_ONCE) as pool:
+        list(pool.map(objects.get, dict.fromkeys(row.names for row in table)))
+        return [each for tried in pool.map(calls.try_as_everybody, table) for each in tried]
+
+
+def test_what_leads_back_looks_at_nothing(everybody: Mapping[str, Caller]) -> None:
+    browser = everybody["nobody"].browser
+    assert browser is not None
+    for route in routes_of("leads-back"):
+        answer = browser.get(re.sub(r"\{\w+\}", str(uuid.uuid4()), route.removeprefix("GET ")))
+        assert answer.has_redirect_location, route
+        assert SIGN_IN.fullmatch(answer.headers["location"]) is None, route
+
+
+def test_only_those_are_let_in_whom_the_table_names(tries: list[Try]) -> None:
+    assert [str(each) for each in tries if not each.is_as_told] == []
+
+
+def test_no_refusal_tells_whether_there_is_such_an_object(tries: list[Try]) -> None:
+    assert [str(each) for each in tries if not each.is_discreet] == []
+
+
+@pytest.mark.parametrize("name", OF_STRANGER)
+def test_nobody_lets_others_act_for_them_with_a_strangers_program(everybody: Mapping[str, Caller], name: str) -> None:
+    asked = {"agent": "citizen2", "item": ITEM, "until": f"{datetime.now(UTC).date() + timedelta(days=30)}"}
+    answer = everybody[name].api.post("/api/v1/mandates", json=asked)
+    assert (answer.status_code, answer.json()["type"]) == (403, "urn:onehall:problem:program-not-known")
+
+
+def test_staff_are_citizens_in_their_own_matters(
+    platform: Platform, everybody: Mapping[str, Caller], addresses: Addresses
+) -> None:
+    with closing(personal(platform, everybody, "officer", "supervisor")) as of_officer:
+        objects = Objects(of_officer)
+        calls = Calls({"citizen": everybody["officer"]}, objects, addresses)
+        # an anonymous rating does not show whose it is, so nobody can be refused because it is their own
+        known = [row for row in rows() if objects.has(row.names) and row.names != "anonymous-rating"]
+        # officers assign several cases at once, whoever has filed them. A case of their own is only left out
+        known = [row for row in known if row.route != "POST /api/v1/cases/assignments"]
+        tried = [each for row in known for each in calls.try_as_everybody(row)]
+    assert len(tried) > 100
+    assert [str(each) for each in tried if not each.is_as_told] == []

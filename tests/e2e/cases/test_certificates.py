@@ -1,0 +1,221 @@
+"""Certificates in a browser: they are shown as cards and renewed with two clicks, and a page says who may apply before
+a form is begun."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import UTC, datetime, timedelta
+from io import BytesIO
+
+import httpx2
+import pytest
+import yaml
+from PIL import Image
+from playwright.sync_api import Page, expect
+from pypdf import PdfReader
+
+from services.cases.catalogue import yaml_loader
+from services.cases.results.domain import last_day
+from tests.support.checks.accessibility import PHONE
+from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
+    answer,
+    base,
+    begin,
+    browser,
+    follow,
+    open_answers,
+    open_signed_in,
+    press,
+    say,
+    sign_in_unseen,
+    sign_out_online,
+    visiting,
+)
+from tests.support.factories.sample_files import PDF, picture
+from tests.support.servers.processes import wait_until
+from tests.variants import long, ways, with_scripts
+
+pytestmark = pytest.mark.slow
+
+SHORT = "short-permit"
+"""The code of an item that the tests publish. It is the residence permit, but valid for only a month, so that it can be
+renewed at once."""
+
+
+@pytest.fixture(scope="module")
+def short_permit(onehall, platform, tmp_path_factory) -> str:
+    item = next(dict(each) for each in yaml_loader.read_folder() if each["code"] == "residence-permit")
+    item |= {"code": SHORT, "version": 1, "conditions": [{"lacks": "short-card", "otherwise": item["name"]}]}
+    # with a second item for its life event, the home page would no longer link to the residence permit
+    item["themes"] = ["registration"]
+    item["result"] = item["result"] | {
+        "code": "short-card",
+        "valid_months": 1,
+        # each renewal begins where the last one ends, so the end moves on by a month with every test
+        "renewable_days_before_end": 366,
+        "photo": "photo",
+    }
+    file = tmp_path_factory.mktemp("items") / f"{SHORT}.yaml"
+    file.write_text(yaml.safe_dump(item, allow_unicode=True), encoding="utf-8")
+    onehall("catalogue", "publish", str(file))
+    # each replica loads the catalogue by itself, and any of them may get the next call
+    replicas = [each.environment for each in platform.programs if each.process == "cases"]
+    wait_until("every replica has the new item", lambda: all(has_item(each, SHORT) for each in replicas))
+    return SHORT
+
+
+def has_item(replica: Mapping[str, str], code: str) -> bool:
+    """Ask one replica of `cases`, which has these settings, for an item."""
+    answer = httpx2.post(
+        f"http://127.0.0.1:{replica['ONEHALL_HTTP_PORT']}/rpc/get_item",
+        json={"args": [code], "kwargs": {}},
+        headers={"Authorization": f"Bearer {replica['ONEHALL_RPC_SECRET']}"},
+    )
+    return answer.raise_for_status().json()["error"] is None
+
+
+def pressed(page: Page, selector: str) -> str:
+    follow(page.locator(selector).first)
+    return page.url
+
+
+@ways
+def test_a_certificate_that_ends_soon_is_renewed_with_two_clicks(
+    browser,  # noqa: F811
+    base,  # noqa: F811
+    people,
+    short_permit,
+    language,
+    scripts,
+):
+    citizen = people.sign_in("citizen")
+    number = people.file(item=short_permit).raise_for_status().json()["number"]
+    paper = {"data": {"document": "identity-card"}, "files": {"file": ("card.pdf", PDF, "application/pdf")}}
+    citizen.post(f"/api/v1/cases/{number}/documents", **paper).raise_for_status()
+    people.close(number)
+    with visiting(browser, base, language, scripts=scripts) as page:
+        open_signed_in(page, "/login/start?next=/certificates")
+        clicks = [
+            pressed(page, f'form[action="/certificates/{number}-1/renew"] button'),
+            pressed(page, "#send button"),
+        ]
+        assert len(clicks) == 2
+        assert re.search("/drafts/[0-9a-f-]{36}/check", clicks[0])
+        renewed = re.search("/cases/([0-9]{18})", clicks[1])
+        assert renewed
+        assert renewed[1] != number
+        filed = citizen.get(f"/api/v1/cases/{renewed[1]}").raise_for_status().json()
+        assert filed["form"] == people.example(short_permit) | {"id_document": "id_number"}
+        documents = citizen.get(f"/api/v1/cases/{renewed[1]}/documents").raise_for_status().json()
+        assert "card.pdf" in str(documents), "the earlier documents were taken over"
+
+
+def test_a_certificate_is_shown_with_a_code_that_verifies_it(browser, base, people, short_permit):  # noqa: F811
+    number = people.file(item=short_permit).raise_for_status().json()["number"]
+    people.close(number)
+    with visiting(browser, base) as page:
+        page.set_viewport_size({"width": 390, "height": 844})
+        open_signed_in(page, f"/login/start?next=/certificates/{number}-1")
+        drawn = page.locator(".oh-shown__qr").bounding_box()
+        assert drawn is not None
+        assert drawn["width"] > 280, "a scanner must be able to read the code from a distance"
+        assert drawn["y"] + drawn["height"] < 844, "the code must be visible without scrolling"
+        code = page.locator(".oh-shown__code .oh-number").inner_text()
+        page.goto(f"/verify/{code}")
+        expect(page.get_by_text(say("verify.is-valid"))).to_be_visible()
+
+
+@pytest.mark.parametrize("address", ["/certificates/{}-1", long("/cases/{}/result"), long("/cases/{}")])
+def test_a_code_can_be_scanned_on_a_page_that_the_phone_darkens(address, browser, base, people, short_permit):  # noqa: F811
+    """Browsers on Android do this by themselves in the evening. The code keeps its light ground and its dark parts."""
+    number = people.file(item=short_permit).raise_for_status().json()["number"]
+    people.close(number)
+    with visiting(browser, base) as page:
+        page.context.new_cdp_session(page).send("Emulation.setAutoDarkModeOverride", {"enabled": True})
+        open_signed_in(page, f"/login/start?next={address.format(number)}")
+        page.evaluate("document.querySelectorAll('details').forEach((part) => { part.open = true; })")
+        background = Image.open(BytesIO(page.screenshot())).convert("L").getpixel((2, 2))
+        code = page.locator(".oh-qr__svg").locator("visible=true").first
+        shown = Image.open(BytesIO(code.screenshot())).convert("L")
+        shades = [count for count, _ in shown.getcolors(256) or ()]
+        light = sum(shown.histogram()[200:])
+        assert background < 100, "the page is dark"
+        assert shown.getpixel((4, 4)) > 200
+        assert 0.4 < light / sum(shades) < 0.8
+
+
+def test_a_certificate_shows_its_holders_photo(browser, base, people, short_permit):  # noqa: F811
+    number = people.file(item=short_permit).raise_for_status().json()["number"]
+    citizen = people.sign_in("citizen")
+    photo = {"file": ("me.jpg", picture("JPEG"))}
+    citizen.post(f"/api/v1/cases/{number}/documents?document=photo", files=photo).raise_for_status()
+    people.close(number)
+    document = citizen.get(f"/api/v1/cases/{number}/result").raise_for_status().content
+    (page,) = PdfReader(BytesIO(document)).pages
+    assert len(page.images) == 1
+    with visiting(browser, base) as phone:
+        open_signed_in(phone, f"/login/start?next=/certificates/{number}-1")
+        drawn = phone.locator(".oh-shown__photo")
+        assert drawn.evaluate("image => image.decode().then(() => image.naturalWidth)")
+        expect(drawn).to_have_attribute("alt", say("result.photo"))
+        # whoever has kept it can remove it also when the photo does not arrive
+        phone.goto(f"/app/certificates/{number}-1")
+        kept = phone.get_by_label(say("certificates.keep"))
+        kept.check()
+        expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
+        phone.context.route("**/pages/1", lambda route: route.abort("connectionreset"))
+        phone.reload()
+        expect(kept).to_be_checked()
+        kept.uncheck()
+        expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
+        phone.reload()
+        expect(phone.locator("[data-keeping]")).to_be_visible()
+        expect(kept).not_to_be_checked()
+
+
+def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser, base, people):  # noqa: F811
+    number = people.file("citizen2", item="elderly-card").raise_for_status().json()["number"]
+    people.close(number)
+    with visiting(browser, base) as phone:
+        phone.set_viewport_size(PHONE)
+        open_signed_in(phone, "/app/certificates", "citizen2")
+        phone.evaluate("navigator.serviceWorker.ready")
+        phone.goto(f"/app/certificates/{number}-1")
+        code = phone.locator(".oh-shown__code .oh-number").inner_text()
+        phone.get_by_label(say("certificates.keep")).check()
+        # the photo has to be read before the certificate is on the device
+        expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
+        phone.reload()
+        expect(phone.get_by_label(say("certificates.keep"))).to_be_checked()
+        # at a counter in a cellar
+        phone.context.set_offline(True)
+        phone.goto("/app/certificates")
+        expect(phone.locator("[data-certificates] .oh-shown__code")).to_contain_text(code)
+        expect(phone.locator("[data-certificates] .oh-shown__qr svg")).to_be_visible()
+        expect(phone.locator("[data-certificates] .oh-shown")).to_contain_text("Status at")
+        sign_out_online(phone)
+        phone.context.set_offline(True)
+        phone.goto("/app/certificates")
+        expect(phone.get_by_role("heading", name=say("app.offline"))).to_be_visible()
+        expect(phone.locator("[data-certificates]")).to_be_hidden()
+        assert code not in phone.content()
+
+
+@with_scripts
+def test_nineteen_days_where_half_a_year_is_needed_is_said_at_once_and_again_on_the_day(browser, base, people, scripts):  # noqa: F811
+    """Somebody who has lived here for too short a time must learn this as soon as they type the date. Without scripts,
+    they must learn it before they hand in any document."""
+    since = datetime.now(UTC).date() - timedelta(days=19)
+    with visiting(browser, base, scripts=scripts) as page:
+        sign_in_unseen(page, "citizen2")
+        begin(page)
+        open_answers(page)
+        page.locator("#lived_here_since").fill(since.isoformat())
+        first = say.day(str(last_day(since, 6)))
+        if not scripts:
+            answer(page, people.example("residence-permit") | {"lived_here_since": since.isoformat()})
+        expect(page.locator(".oh-warning h2", has_text=first)).to_be_visible()
+        expect(page.locator("form#application")).to_be_visible()
+        press(page, "conditions.remind")
+        expect(page.locator("h1")).to_have_text(say("conditions.reminded", day=first))

@@ -1,0 +1,111 @@
+"""The electronic seal on a result, from the approval to whoever checks the document, on a whole platform."""
+
+from __future__ import annotations
+
+import hashlib
+from base64 import b64decode
+from contextlib import closing
+from io import BytesIO
+
+import httpx2
+import psycopg2
+import pytest
+from PIL import Image
+from playwright.sync_api import expect
+
+from gateway.i18n import CATALOGUES
+from onehall.local.fakes.certificate_authority import ROOT
+from onehall.local.platform import Platform
+from tests.support.browsers.kiosks import at_kiosk
+from tests.support.checks.pdf_signatures import checked
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - two are fixtures
+from tests.support.factories.demo_users import People
+from tests.support.servers.processes import Failpoint, running, wait_until
+
+pytestmark = pytest.mark.slow
+
+
+def approved(people: People) -> str:
+    number = people.file().raise_for_status().json()["number"]
+    people.close(number)
+    return str(number)
+
+
+def sealed(people: People, number: str) -> bytes:
+    """Ask for the sealed document until there is one, and return it."""
+    address = f"/api/v1/cases/{number}/result/sealed"
+
+    def ask() -> bytes | None:
+        answer = people.sign_in("citizen").get(address)
+        if answer.status_code == httpx2.codes.CONFLICT:
+            assert answer.json()["case_status"] == "unsealed"
+            return None
+        return answer.raise_for_status().content
+
+    return wait_until("the document is sealed", ask)
+
+
+def test_a_citizen_gets_a_document_that_counts_everywhere(
+    browser,  # noqa: F811
+    base,  # noqa: F811
+    people: People,
+    platform: Platform,
+    tmp_path,
+) -> None:
+    number = approved(people)
+    with visiting(browser, base, "zh-Hans") as page:
+        open_signed_in(page, f"/login/start?next=/cases/{number}/result")
+        expect(page.locator("main")).to_contain_text(CATALOGUES["zh-Hans"]("result.seal-awaited"))
+        document = sealed(people, number)
+        page.reload()
+        expect(page.locator("main")).to_contain_text(CATALOGUES["zh-Hans"]("result.seal-sealed"))
+        with page.expect_download() as started:
+            page.locator('a[href$="language=zh-Hans"]').click()
+        assert started.value.path().read_bytes() == document
+
+    told = checked(document, platform.state.seals, tmp_path)
+    assert (platform.state.seals / f"{ROOT}.pem").exists()
+    assert "Certificate is Trusted" in told
+    assert "Total document signed" in told
+    code = people.sign_in("citizen").get(f"/api/v1/cases/{number}/result/details").json()["code"]
+    digests = httpx2.get(f"{base}/api/v1/verify/{code}").json()["documents"]
+    assert {"language": "zh-Hans", "sha256": hashlib.sha256(document).hexdigest()} in digests
+
+
+def test_a_kiosk_prints_the_sealed_document_right_after_the_approval(browser, base, people: People) -> None:  # noqa: F811
+    number = approved(people)
+    with at_kiosk(browser, base, "citizen", "zh-Hans") as kiosk:
+        kiosk.goto("/kiosk/print")
+        follow(kiosk.locator(f"form[action='/kiosk/print/results/{number}'] button"))
+        address = kiosk.locator("img[src^='data:image/jpeg']").first.get_attribute("src") or ""
+    printed = Image.open(BytesIO(b64decode(address.partition(",")[2]))).convert("RGB")
+    red = sum(
+        count for count, (r, g, b) in printed.getcolors(printed.width * printed.height) if r > 150 and g + b < 100
+    )
+    assert red > 5_000, "the seal is on the paper"
+
+
+@pytest.mark.no_retry
+def test_a_process_that_is_killed_between_the_seal_and_its_record_loses_nothing(
+    people: People, platform: Platform, tmp_path
+) -> None:
+    (program,) = [each for each in platform.programs if each.process == "seals-cases"]
+    killed = Failpoint("seals.stored", tmp_path)
+    platform.stop("seals-cases")
+    number = approved(people)
+    citizen = people.sign_in("citizen")
+    citizen.get(f"/api/v1/cases/{number}/result").raise_for_status()
+    try:
+        with running(["gateway.official_seals"], program.environment | killed.environment):
+            killed.wait()
+    finally:
+        platform.start("seals-cases")
+    with (
+        closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as cases,
+        cases.cursor() as cursor,
+    ):
+        # as after some minutes. Only what was begun gets due, or this seal would queue with the results of all tests
+        cursor.execute("UPDATE result_seals SET next_at = now() WHERE next_at IS NOT NULL AND asked_at IS NOT NULL")
+        cases.commit()
+    first = sealed(people, number)
+    assert sealed(people, number) == first

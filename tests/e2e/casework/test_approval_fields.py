@@ -1,0 +1,56 @@
+"""An officer approves a refund in the browser: the sum is checked where it was typed, and is then on the result."""
+
+from __future__ import annotations
+
+import io
+
+import pytest
+from playwright.sync_api import expect
+from pypdf import PdfReader
+
+from tests.support.checks.accessibility import require_for_everybody
+from tests.support.e2e.casework import scan
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - fixtures
+from tests.variants import ways
+
+pytestmark = pytest.mark.slow
+
+ITEM, OFFICER = "medical-reimbursement", "officer2"
+PAPERS = ("insurance-identity", "invoices", "itemised-bill", "diagnosis")
+
+
+@ways
+def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, scripts):  # noqa: F811
+    number = people.file(item=ITEM).raise_for_status().json()["number"]
+    citizen = people.sign_in("citizen")
+    for paper in PAPERS:
+        sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan())}}
+        citizen.post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
+    with visiting(browser, base, language, scripts=scripts) as officer:
+        open_signed_in(officer, f"/cases/{number}", OFFICER)
+        amount, approve = officer.locator("[name='granted.amount']"), "button[name=next][value=accept_and_approve]"
+        amount.fill("about 6,000")
+        officer.locator("#note").fill("Paid on Friday")
+        follow(officer.locator(approve))
+        expect(officer.locator("[id='granted.amount-fault']")).to_contain_text("6123.40")
+        expect(amount).to_have_value("about 6,000")
+        expect(officer.locator("#note")).to_have_value("Paid on Friday")
+        if scripts:
+            require_for_everybody(officer, language)
+        assert people.history(number)[-1]["event"] == "case.submitted"
+        amount.fill("587130")
+        follow(officer.locator(approve))
+        expect(officer.locator("[id='granted.amount-fault']")).to_contain_text("8642.50")
+        amount.fill("¥5,871.3")
+        follow(officer.locator(approve))
+        expect(officer.get_by_role("status").filter(has_text=number)).to_contain_text("5871.30")
+    details = citizen.get(f"/api/v1/cases/{number}/result/details").raise_for_status().json()
+    assert details["granted"]["amount"] == "5871.30"
+    assert details["granted"]["notice_number"].startswith("YB")
+    document = citizen.get(f"/api/v1/cases/{number}/result").raise_for_status().content
+    text = "".join(page.extract_text() for page in PdfReader(io.BytesIO(document)).pages)
+    assert "5871.30" in text
+    assert details["granted"]["notice_number"] in text
+    with visiting(browser, base, language, scripts=scripts) as holder:
+        open_signed_in(holder, f"/certificates/{details['number']}")
+        expect(holder.locator("#shown")).to_contain_text("5871.30")

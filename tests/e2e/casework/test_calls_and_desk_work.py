@@ -1,0 +1,94 @@
+"""What officers and clerks do all day between two decisions: they look for the next case, answer the phone, and see
+what they have done."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.browsers.click_counter import CountedWay
+from tests.support.checks.accessibility import require_for_everybody
+from tests.support.e2e.casework import OFFICER, PAPERS, clear, decide, file_case
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.worklist import working
+from tests.variants import long, ways, ways_without_scripts
+
+pytestmark = pytest.mark.slow
+
+HALF_A_SCREEN, PHONE = {"width": 960, "height": 900}, {"width": 390, "height": 844}
+
+
+def row_of(page: Page, number: str):
+    return page.locator(".oh-work__row", has_text=number)
+
+
+@ways
+def test_what_can_be_done_now_is_on_top_and_what_was_done_has_a_list(browser, base, people, language, scripts):  # noqa: F811
+    clear(people)
+    waiting, first, second = (file_case(people, PAPERS[:1]) for _ in range(3))
+    people.act(OFFICER, waiting, "request_correction", note="Please sign the lease.").raise_for_status()
+    with working(browser, base, OFFICER, language, scripts=scripts) as officer:
+        say = words_of(officer)
+        numbers = [re.search(r"\d{18}", text)[0] for text in officer.locator(".oh-work__row").all_inner_texts()]
+        assert numbers[:2] == [first, second], "the case that waits for its applicant was filed before them"
+        expect(row_of(officer, waiting)).to_contain_text(say("work.awaits-applicant"))
+        expect(row_of(officer, first)).to_contain_text(re.compile(say("work.filed", day=".*20[0-9][0-9].*")))
+        if scripts:
+            require_for_everybody(officer, language)
+        follow(row_of(officer, first).get_by_role("link"))
+        decide(officer, "request_correction")
+        follow(officer.locator(".govuk-back-link"))
+        follow(officer.get_by_role("link", name=say("work.shown-done")))
+        expect(row_of(officer, first)).to_contain_text(say.office_word("event", "case.correction-requested"))
+        expect(row_of(officer, first).locator("time")).to_have_text(re.compile("[0-9]{1,2}:[0-9]{2}"))
+        expect(row_of(officer, second)).to_have_count(0)
+        if scripts:
+            require_for_everybody(officer, language)
+
+
+@ways_without_scripts
+def test_who_calls_is_answered_after_one_number_was_typed(browser, base, people, language, scripts):  # noqa: F811
+    number = people.file().json()["number"]
+    with working(browser, base, "officer", language, scripts=scripts) as officer:
+        way = CountedWay(officer)
+        way.type(officer.locator("#id_number"), number)
+        way.enter()
+        assert way.cost == (1, 0, 1)
+        expect(officer.locator("#callers")).to_be_in_viewport()
+        expect(officer.locator("#callers")).to_contain_text("20")
+
+
+def test_a_clerk_answers_the_phone_from_the_first_page_of_the_counter(browser, base, people):  # noqa: F811
+    number = people.file().json()["number"]
+    with visiting(browser, base) as clerk:
+        open_signed_in(clerk, "/hall/", "clerk")
+        way = CountedWay(clerk)
+        way.type(clerk.locator("#id_number"), number)
+        way.enter()
+        clerk.wait_for_url(f"{base}/cases/{number}")
+        expect(clerk.locator("#callers")).to_be_in_viewport()
+        follow(clerk.locator(".govuk-back-link"))
+        expect(clerk.locator("h1")).to_have_text(words_of(clerk)("cases-filter.of-department"))
+
+
+@pytest.mark.parametrize(
+    ("size", "text"),
+    [(HALF_A_SCREEN, "usual"), (PHONE, "large"), long(HALF_A_SCREEN, "large"), long(PHONE, "usual")],
+    ids=lambda value: value["width"] if isinstance(value, dict) else value,
+)
+def test_the_buttons_that_decide_a_case_are_always_in_view(browser, base, people, size, text):  # noqa: F811
+    number = file_case(people, PAPERS, pages=2)
+    with working(browser, base, OFFICER) as officer:
+        officer.set_viewport_size(size)
+        officer.goto(f"/cases/{number}?text-size={text}")
+        buttons = officer.locator(".oh-decisions button")
+        expect(buttons).to_have_count(3)
+        # the case ends above the footer of the page
+        end = officer.evaluate("document.querySelector('.oh-desk').getBoundingClientRect().bottom")
+        assert end > 1.5 * size["height"]
+        for part in (0, 0.25, 0.5, 0.75, 1):
+            officer.evaluate("top => scrollTo(0, top)", part * (end - size["height"]))
+            for button in buttons.all():
+                expect(button).to_be_in_viewport(ratio=0.9)

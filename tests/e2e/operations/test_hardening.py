@@ -1,0 +1,38 @@
+"""`onehall doctor --hardening` asks every process of a running platform how safe its settings are."""
+
+from __future__ import annotations
+
+import json
+
+from chassis.config import hardening_checks
+from contracts import topology
+from onehall.local.platform import Platform
+from tests.support.servers.command_line import call_command
+from tests.support.servers.processes import wait_until
+
+UNSAFE = {"ONEHALL_RPC_SECRET": "short", "ONEHALL_NOTIFY_CLIENT_SECRET": "short"}
+
+
+def test_every_process_and_role_is_judged(platform: Platform) -> None:
+    code, told, said = call_command(platform.environment, "doctor", "--hardening", "--json")
+    lines = {line["code"]: line for line in json.loads(told)["lines"]}
+    assert code == 0, told + said
+    assert {f"weak-{rule}" for rule in hardening_checks.RULES} <= lines.keys()
+    assert "weak-untold" not in lines
+    roles = [line["values"]["service"] for line in json.loads(told)["lines"] if line["code"] == "role-well"]
+    assert sorted(roles) == sorted(topology.SERVICES)
+
+
+def test_a_weak_secret_is_named_with_what_to_do_and_not_shown(platform: Platform) -> None:
+    code, told, _ = call_command(platform.environment | UNSAFE, "doctor", "--hardening")
+    assert code == 1
+    assert "fewer than 16 characters in ONEHALL_NOTIFY_CLIENT_SECRET, ONEHALL_RPC_SECRET" in told
+    assert "openssl rand -hex 32" in told
+    assert platform.environment["ONEHALL_RPC_SECRET"] not in told
+
+
+def test_identity_tells_the_rights_at_the_broker(platform: Platform) -> None:
+    def is_told() -> bool:
+        return '"broker-rights-well"' in call_command(platform.environment, "doctor", "--hardening", "--json")[1]
+
+    wait_until("identity has read the rights", is_told)

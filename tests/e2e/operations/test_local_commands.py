@@ -1,0 +1,46 @@
+"""What `onehall up` says about a platform that runs, and how a department's developer works with it."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from onehall.local.platform import Platform
+from onehall.local.status import for_departments
+from tests.support.servers.processes import SLOW
+
+
+def test_the_printed_lines_are_all_that_a_departments_program_needs(platform: Platform) -> None:
+    *lines, trigger, command = for_departments(platform).strip().splitlines()[1:]
+    assert all(line.startswith("  export ONEHALL_") for line in lines)
+    clean = {name: value for name, value in os.environ.items() if not name.startswith("ONEHALL_")}
+    script = "\n".join([*lines, f"{trigger} >&2", f"{command} --count 1"])
+    done = subprocess.run(["sh", "-c", script], env=clean, capture_output=True, text=True, timeout=SLOW, check=False)
+    assert done.returncode == 0, done.stderr
+    assert json.loads(done.stdout)["data"]["department"] == "civil-affairs"
+
+
+@pytest.mark.slow
+def test_a_running_platform_names_the_settings_that_it_does_not_take(platform: Platform, tmp_path: Path) -> None:
+    given = {"ONEHALL_SMS_SECRET_KEY": "not to be printed", "ONEHALL_STATE": str(platform.state.folder)}
+    arguments = ["up", "--port", str(platform.ports["gateway"]), "--replicas", "3"]
+    done = subprocess.run(
+        [sys.executable, "-m", "onehall.local", *arguments],
+        env=os.environ | given,
+        capture_output=True,
+        text=True,
+        timeout=3 * SLOW,
+        check=False,
+    )
+    assert done.returncode == 0, done.stderr
+    told = done.stderr.partition("other values for ")[2].partition(".\n")[0].split(", ")
+    # the platform was started with the tests' certificate, which this command does not have
+    assert {"ONEHALL_REPLICAS", "ONEHALL_SMS_SECRET_KEY", "ONEHALL_WEBHOOK_CA_FILE"} <= set(told)
+    assert "ONEHALL_PORT" not in told
+    assert "`make down up`" in done.stderr
+    assert "not to be printed" not in done.stdout + done.stderr

@@ -1,0 +1,73 @@
+"""People with unsteady hands can press everything on a phone, and people who hear the page know where they are."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.checks.accessibility import PHONE
+from tests.support.e2e.filing import photo_of
+from tests.support.e2e.pages import base, begin, browser, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
+from tests.variants import long, with_and_without_scripts
+
+pytestmark = pytest.mark.slow
+
+FINGER = 44
+FOR_EVERYBODY = ("/", "/login", "/register", "/recover", "/progress", "/items/residence-permit")
+WITH_AN_ACCOUNT = ("/", "/cases", "/account/", "/inbox", "/account/security", "/messages/new", "/help")
+TOO_LOW = """least => {
+    const isText = node => node.nodeType === Node.TEXT_NODE && node.textContent.trim().length > 1;
+    // the height of a link between words is that of their line (WCAG 2.5.8 exempts it)
+    const isInText = each => each.matches("a") && getComputedStyle(each).display === "inline"
+        && [...each.parentElement.childNodes].some(isText);
+    // a label of a field is no target of its own, but that of a box to tick or of a file is
+    const targets = `a[href], button, summary, select, textarea, .oh-choose__label,
+        .govuk-radios__item label, .govuk-checkboxes__item label, input:not([type=file], [type=hidden])`;
+    // the link of a card can be pressed anywhere on the card
+    const pressed = each => getComputedStyle(each, "::after").position === "absolute" ? each.offsetParent : each;
+    return [...document.querySelectorAll(targets)]
+        .filter(each => each.checkVisibility() && !each.closest(".govuk-visually-hidden, .govuk-skip-link"))
+        .filter(each => !isInText(each))
+        .map(each => [each, pressed(each).getBoundingClientRect().height])
+        .filter(([, height]) => height > 1 && height < least - 0.5)
+        .map(([each, height]) => `${Math.round(height)} ${each.outerHTML.slice(0, 120)}`);
+}"""
+
+
+# Chinese texts are the shortest, and so least likely to wrap
+@pytest.mark.parametrize("language", ["zh-Hans", long("zh-Hant"), long("en")])
+def test_everything_on_a_phone_is_as_high_as_a_finger(browser, base, people, language):  # noqa: F811
+    number = people.file().json()["number"]
+    low = set()
+    with visiting(browser, base, language) as page:
+        page.set_viewport_size(PHONE)
+
+        def look(*addresses: str) -> None:
+            for address in addresses:
+                page.goto(address)
+                low.update(page.evaluate(TOO_LOW, FINGER))
+
+        look(*FOR_EVERYBODY)
+        sign_in_unseen(page)
+        begin(page)
+        look(*WITH_AN_ACCOUNT, f"/cases/{number}", page.url)
+    assert "\n".join(sorted(low)) == ""
+
+
+@with_and_without_scripts
+def test_after_an_error_the_reader_is_at_the_list_of_errors(browser, base, scripts):  # noqa: F811
+    with visiting(browser, base, scripts=scripts) as page:
+        page.goto("/register")
+        press(page, "register.send-codes")
+        expect(page.locator(".govuk-error-summary")).to_be_focused()
+
+
+def test_after_an_upload_the_reader_is_at_the_document_by_its_name(browser, base, tmp_path):  # noqa: F811
+    with visiting(browser, base) as page:
+        sign_in_unseen(page)
+        begin(page)
+        press(page, "draft.save")
+        page.goto(f"{page.url.partition('?')[0]}/check")
+        page.locator("#file-identity-card").set_input_files(photo_of(tmp_path, "card"))
+        box = page.get_by_role("group", name=f"Identity card or travel permit {say('document.there')}")
+        expect(box).to_be_focused()

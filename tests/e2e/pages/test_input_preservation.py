@@ -1,0 +1,278 @@
+"""What somebody has typed stays until it is sent, even if they reload the page, change the language, or go back."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from gateway.i18n import LANGUAGES
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 (two are fixtures)
+from tests.support.factories.sample_files import picture
+from tests.variants import with_and_without_scripts, with_scripts
+
+pytestmark = pytest.mark.slow
+
+WORDS = "Die Brücke hat ein Loch 桥上有洞"
+MESSAGE = "/messages/new"
+ITEM = "residence-permit"
+
+
+@pytest.fixture
+def draft(people):
+    """Make a draft, and yield its address. It is deleted after the test."""
+    citizen = people.sign_in("citizen")
+    filled = {"item": ITEM, "form": people.example(ITEM)}
+    made = citizen.post("/api/v1/drafts", json=filled).raise_for_status().json()["id"]
+    yield f"/drafts/{made}"
+    citizen.delete(f"/api/v1/drafts/{made}")
+
+
+def send(page: Page) -> None:
+    page.locator("#kind-report").check()
+    follow(page.locator("main form button.govuk-button").last)
+    expect(page).not_to_have_url(MESSAGE)
+
+
+def speak_next(page: Page) -> None:
+    """Show the page in another language, with the link on the page."""
+    tag = page.locator("html").get_attribute("lang") or ""
+    others = [each for each in LANGUAGES if each != tag]
+    follow(page.get_by_role("link", name=LANGUAGES[others[0]]))
+    expect(page.locator("html")).to_have_attribute("lang", others[0])
+
+
+@with_and_without_scripts
+def test_another_language_keeps_what_was_typed(browser, base, scripts):  # noqa: F811
+    with visiting(browser, base, scripts=scripts) as page:
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        page.locator("#kind-report").check()
+        speak_next(page)
+        expect(page.locator("#text")).to_have_value(WORDS)
+        expect(page.locator("#kind-report")).to_be_checked()
+        speak_next(page)
+        expect(page.locator("#text")).to_have_value(WORDS)
+
+
+@pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
+def test_a_page_that_is_loaded_anew_has_it_until_it_is_sent_or_one_signs_out(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        page.reload()
+        expect(page.locator("#text")).to_have_value(WORDS)
+        speak_next(page)
+        page.reload()
+        expect(page.locator("#text")).to_have_value(WORDS)
+        send(page)
+        expect(page.locator("main")).to_contain_text(WORDS)
+        page.goto(MESSAGE)
+        expect(page.locator("#text")).to_have_value("")
+        page.locator("#text").fill(WORDS)
+        press(page, "sign-out.button")
+        page.goto(MESSAGE)
+        sign_in(page)
+        expect(page.locator("#text")).to_have_value("")
+
+
+def test_a_browser_that_does_not_tell_which_button_was_pressed_loses_nothing(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        # Safari before 15.4 and Chromium 80 lack this property
+        page.context.add_init_script("delete SubmitEvent.prototype.submitter")
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        speak_next(page)
+        expect(page.locator("#text")).to_have_value(WORDS)
+        page.reload()
+        expect(page.locator("#text")).to_have_value(WORDS)
+
+
+def test_who_does_not_wait_until_a_form_is_sent_finds_it_again(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        page.locator("#kind-report").check()
+        # the browser stays on the page, as long as there is no answer
+        page.route(f"**{MESSAGE}", lambda route: route.fulfill(status=204))
+        with page.expect_response(f"**{MESSAGE}"):
+            page.locator("main form button.govuk-button").last.click(no_wait_after=True)
+        page.get_by_role("link", name=say("cases.title")).first.click(no_wait_after=True)
+        expect(page).to_have_url(re.compile("/cases$"))
+        page.unroute_all(behavior="ignoreErrors")
+        page.goto(MESSAGE)
+        expect(page.locator("#text")).to_have_value(WORDS)
+        expect(page.locator("main form")).to_contain_text(say("unsent.perhaps-sent"))
+
+
+@pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
+def test_another_account_does_not_read_it(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        # the session expires, so nobody has signed out on purpose
+        page.context.clear_cookies()
+        page.goto(MESSAGE)
+        sign_in(page, "citizen2")
+        expect(page.locator("#text")).to_have_value("")
+        assert WORDS not in page.evaluate("JSON.stringify(sessionStorage)")
+
+
+def test_what_a_colleague_has_saved_meanwhile_is_shown_and_not_replaced(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        open_signed_in(page, "/department/bulletins/new", "officer")
+        for name, text in (("title", "Hours"), ("text", "From 9 to 5")):
+            page.locator(f"#{name}-en").fill(text)
+        page.locator("#kind").select_option("news")
+        save = page.locator("main form button.govuk-button").last
+        follow(save)
+        draft = f"{page.url}/edit"
+        page.goto(draft)
+        page.locator("#title-en").fill(WORDS)
+        colleague = page.context.new_page()
+        colleague.goto(draft)
+        colleague.locator("#title-en").fill("Opening hours")
+        follow(colleague.locator("main form button.govuk-button").last)
+        page.reload()
+        expect(page.locator("#title-en")).to_have_value(WORDS)
+        follow(save)
+        expect(page.locator("#title-en-theirs")).to_contain_text("Opening hours")
+        expect(page.locator("#title-en")).to_have_value(WORDS)
+
+
+def test_nothing_is_kept_of_a_sign_in(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        page.goto("/cases")
+        page.locator("#username").fill("anna")
+        page.locator("#password").fill("correct horse battery")
+        page.reload()
+        expect(page.locator("#password")).to_have_value("")
+        assert page.evaluate("sessionStorage.length") == 0
+
+
+@pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
+def test_the_next_person_finds_nothing_that_was_typed_without_an_account(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        page.goto("/register")
+        page.locator("#email").fill("anna@example.org")
+        page.goto("/")
+        page.go_back()
+        expect(page.locator("#email")).to_have_value("anna@example.org")
+        page.goto("/")
+        page.goto("/register")
+        expect(page.locator("#email")).to_have_value("")
+        assert "anna" not in page.evaluate("JSON.stringify(sessionStorage)")
+
+
+def test_a_form_that_asks_for_a_code_keeps_the_rest_in_another_language(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        page.goto("/progress?older=1")
+        page.locator("#number").fill("2026")
+        speak_next(page)
+        expect(page.locator("#number")).to_have_value("2026")
+        page.goto("/progress?older=1")
+        expect(page.locator("#number")).to_have_value("")
+
+
+def test_a_wrong_password_leaves_no_name_for_the_next_person(browser, base):  # noqa: F811
+    with visiting(browser, base) as page:
+        page.goto("/cases")
+        page.locator("#username").fill("anna")
+        page.locator("#password").fill("wrong horse battery")
+        follow(page.locator("main form button.govuk-button").first)
+        page.goto("/cases")
+        expect(page.locator("#username")).to_have_value("")
+        assert "anna" not in page.evaluate("JSON.stringify(sessionStorage)")
+
+
+@with_scripts
+def test_whoever_goes_back_and_on_again_changes_nothing(browser, base, draft, people, scripts):  # noqa: F811
+    name = "#full_name"
+    with visiting(browser, base, scripts=scripts) as page:
+        first = f"{draft}/questions/all"
+        open_signed_in(page, first)
+        page.locator(name).fill("Erste")
+        press(page, "filing.continue")
+        page.goto(first)
+        page.locator(name).fill("Zweite")
+        press(page, "filing.continue")
+        for _ in range(3):
+            page.go_back()
+            if page.url.endswith(first):
+                break
+        expect(page.locator(name)).to_have_value("Zweite")
+        press(page, "filing.continue")
+        saved = people.sign_in("citizen").get(f"/api/v1{draft}").raise_for_status().json()
+        assert saved["form"]["full_name"] == "Zweite"
+
+
+def test_a_form_without_a_file_is_sent_like_any_other(browser, base):  # noqa: F811
+    """Safari sometimes loses the content of forms for files. If it does, nothing that was typed is lost."""
+    with visiting(browser, base) as page:
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        page.locator("#kind-report").check()
+        button = page.locator("main form button.govuk-button").last
+
+        def pressed() -> str:
+            with page.expect_request(lambda request: request.method == "POST") as sent:
+                follow(button)
+            return sent.value.headers["content-type"].partition(";")[0]
+
+        def lose_content(route):
+            route.continue_(post_data="")
+
+        hole = {"name": "hole.png", "mimeType": "image/png", "buffer": picture()}
+        page.locator("#pictures").set_input_files(hole)
+        page.route(f"**{MESSAGE}", lose_content)
+        assert pressed() == "multipart/form-data"
+        page.unroute(f"**{MESSAGE}")
+        expect(page.get_by_role("heading", level=1)).to_have_text(say("problem.empty-form.title"))
+        follow(page.get_by_role("button", name=say("unsent.back")))
+        expect(page.locator("#text")).to_have_value(WORDS)
+        page.locator("#pictures").set_input_files([])
+        assert pressed() == "application/x-www-form-urlencoded"
+        expect(page.locator("main")).to_contain_text(WORDS)
+
+
+def test_photos_are_taken_one_after_the_other(browser, base):  # noqa: F811
+    photo = {"mimeType": "image/png", "buffer": picture()}
+    with visiting(browser, base) as page:
+        open_signed_in(page, MESSAGE)
+        page.locator("#text").fill(WORDS)
+        for name in ("one.png", "two.png", "three.png"):
+            page.locator("#pictures").set_input_files([photo | {"name": name}])
+        page.get_by_role("button", name=f"{say('document.remove')}: two.png").click()
+        send(page)
+        expect(page.locator(".oh-pictures img")).to_have_count(2)
+
+
+def test_files_that_are_too_large_together_are_said_before_they_are_sent(browser, base, tmp_path):  # noqa: F811
+    files = [tmp_path / f"{number}.pdf" for number in range(13)]
+    for file in files:
+        with file.open("wb") as empty:
+            empty.truncate(20 * 2**20)
+    with visiting(browser, base) as page:
+        open_signed_in(page, "/department/bulletins/new", "officer")
+        page.locator("#title-en").fill("Files")
+        page.locator("#text-en").fill("Many")
+        page.locator("#kind").select_option("news")
+        follow(page.locator("main form button.govuk-button").last)
+        page.locator("#file").set_input_files(files[:7])
+        told = page.get_by_role("status").filter(has_text=say("bulletins-staff.too-much"))
+        expect(page.locator(".oh-chosen__file")).to_have_count(7)
+        expect(told).to_have_count(0)
+        page.locator("#file").set_input_files(files[7:])
+        expect(told).to_be_visible()
+        page.locator(".oh-chosen button").first.click()
+        expect(told).to_have_count(0)
+
+
+def test_a_document_takes_several_files_at_once(browser, base, draft):  # noqa: F811
+    scan = {"mimeType": "image/png", "buffer": picture()}
+    with visiting(browser, base) as page:
+        open_signed_in(page, f"{draft}/check")
+        box = page.locator("#document-ground-proof")
+        box.locator("input[multiple]").first.set_input_files([scan | {"name": name} for name in ("a.png", "b.png")])
+        expect(box.locator("a[download]")).to_have_text(["a.png", "b.png"])

@@ -1,0 +1,169 @@
+"""How many calls and SQL statements the pages take that people open most.
+
+A change that makes a page more expensive has to change its number here, and its commit gives the reason. The services'
+own code answers in this process, where its statements are seen.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import sys
+import uuid
+from collections import defaultdict
+from collections.abc import Iterator
+from types import SimpleNamespace
+from typing import Any
+
+import httpx2
+import pytest
+
+from chassis.config.settings import load
+from chassis.db.database import Database
+from chassis.runtime.rpc_over_http import reply_to_caller
+from chassis.runtime.service import Service
+from chassis.util import request_context
+from cli.demo.stories import ITEM, PASSWORD
+from contracts.errors import ServiceError
+from gateway.app import create_app
+from gateway.rpc.broker import Broker
+from gateway.rpc.calls import Call
+from gateway.rpc.client import Rpc
+from gateway.rpc.http_fallback import Direct
+from gateway.settings import GatewaySettings
+from onehall.local.platform import Platform
+from services.cases.service import CasesService
+from services.identity.service import IdentityService
+from services.notify.service import NotifyService
+from services.rating.service import RatingService
+from tests.support.checks.sql_counter import counting
+from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor
+from tests.support.servers.command_line import run_command, standard_input
+from tests.support.servers.processes import wait_until
+
+pytestmark = pytest.mark.slow
+
+SERVICES: tuple[type[Service], ...] = (CasesService, IdentityService, NotifyService, RatingService)
+
+COSTS = {
+    ("citizen", "/"): (1, 1),
+    ("citizen", "/cases"): (1, 1),
+    ("citizen", "/cases/{open}"): (1, 3),
+    ("citizen", "/items/{item}"): (0, 0),
+    ("citizen", "{form}"): (1, 2),
+    ("citizen", "/cases/{closed}/rating"): (2, 5),
+    ("citizen", "/inbox"): (2, 2),
+    ("citizen", "/account/"): (0, 0),
+    ("officer", "/work"): (1, 2),
+    ("officer", "/cases/{open}"): (1, 6),
+}
+"""The cost of each page, by its reader and its address: how many calls of services and how many SQL statements it
+needs.
+
+In an address, `open` is a case that was just filed, `closed` one that was approved, and `form` the first questions of a
+draft.
+"""
+
+REMEMBERED = ("cases.get_guide", "cases.get_item")
+"""Calls that are not counted. Their answers are the same for everybody, so the gateway makes them only once a
+second."""
+
+
+class InThisProcess(Direct):
+    """Answers the gateway's calls in the process of the tests, with the services' own code. It records how many SQL
+    statements each request needs."""
+
+    def __init__(self, platform: Platform, settings: GatewaySettings) -> None:
+        super().__init__(settings.service_urls, settings.rpc_secret.get_secret_value())
+        self.made: defaultdict[str | None, list[tuple[str, int]]] = defaultdict(list)
+        self._services = {service.name: (service, *_outfit(platform, service)) for service in SERVICES}
+
+    async def call(self, call: Call) -> dict[str, Any]:
+        if call.name in ONCE_IN_A_WHILE or call.method == "answer_protocol":
+            return await super().call(call)
+        service, settings, database = self._services[call.service]
+        entrypoints = service()
+        worker = SimpleNamespace(data=call.context, config={"settings": settings}, service_name=call.service)
+        actor = vars(next(each for each in service.__mro__ if "actor" in vars(each)))["actor"].get_dependency(worker)
+        for name, value in {"settings": settings, "database": database, "actor": actor}.items():
+            setattr(entrypoints, name, value)
+        with counting(database) as statements:
+            try:
+                reply = reply_to_caller(getattr(entrypoints, call.method)(*call.args, **call.kwargs), None)
+            except ServiceError as error:
+                reply = reply_to_caller(None, (type(error), error, None))
+        if call.name not in REMEMBERED:
+            self.made[request_context.correlation_id.get()].append((call.name, len(statements)))
+        return dict(json.loads(json.dumps(reply)))
+
+    async def close(self) -> None:
+        await super().close()
+        for _, _, database in self._services.values():
+            database.dispose()
+
+
+def _outfit(platform: Platform, service: type[Service]) -> tuple[Any, Database]:
+    """Return the settings that a service has in the running platform, and a database pool with a single connection.
+    With a second connection, some statements would be prepared again, and the number would change."""
+    program = next(each for each in platform.programs if each.process == service.name)
+    with pytest.MonkeyPatch.context() as environment:
+        for name, value in program.environment.items():
+            environment.setenv(name, value)
+        settings: Any = load(service.settings_class)
+    return settings, Database(platform.environment[f"ONEHALL_{service.name.upper()}_DATABASE_URL"], 1)
+
+
+@pytest.fixture
+def settings(platform: Platform) -> Iterator[GatewaySettings]:
+    gateway = next(program for program in platform.programs if program.process == "gateway")
+    with pytest.MonkeyPatch.context() as environment:
+        for name, value in gateway.environment.items():
+            environment.setenv(name, value)
+        yield load(GatewaySettings)
+
+
+@pytest.fixture
+def citizen(platform: Platform, monkeypatch: pytest.MonkeyPatch) -> str:
+    """The user name of a new citizen. They have no joint cases or other things for which pages need more statements."""
+    username = f"newcomer-{uuid.uuid4().hex}"
+    monkeypatch.setattr(sys, "stdin", standard_input(f"{PASSWORD}\n"))
+    run_command(platform.environment, "user", "add", username, "--password-stdin")
+    return username
+
+
+def test_what_the_pages_take_that_people_open_most(
+    platform: Platform, settings: GatewaySettings, people, citizen
+) -> None:
+    cases = {name: people.file(citizen).json()["number"] for name in ("open", "closed")}
+    people.act("clerk", cases["closed"], "accept").raise_for_status()
+    people.act("officer", cases["closed"], "approve").raise_for_status()
+    rating = f"/api/v1/cases/{cases['closed']}/encounters"
+    wait_until("it can be rated", lambda: people.sign_in(citizen).get(rating).json()["items"])
+    assert asyncio.run(measure(platform, settings, cases, citizen)) == COSTS
+
+
+async def measure(
+    platform: Platform, settings: GatewaySettings, cases: dict[str, str], citizen: str
+) -> dict[tuple[str, str], tuple[int, int]]:
+    made = InThisProcess(platform, settings)
+    # this object never connects to the broker
+    rpc = Rpc(Broker(settings.amqp_uri.get_secret_value()), made)
+    app = create_app(settings, rpc)
+    visitors = {name: Visitor(app, settings.base_url) for name in ("citizen", "officer")}
+    await visitors["citizen"].sign_in("/login/start?next=/cases", citizen)
+    await visitors["officer"].sign_in("/login/start?next=/cases", "officer")
+    begin = {"begin": "1", "idempotency_key": str(uuid.uuid4())}
+    form = await visitors["citizen"].follow("POST", f"/items/{ITEM}/apply", **begin)
+    known = cases | {"form": form.url.path, "item": ITEM}
+    costs = {}
+    for who, path in COSTS:
+        # the first request also prepares the statements
+        for _ in range(2):
+            answer = await visitors[who].client.get(path.format_map(known))
+        assert answer.status_code == httpx2.codes.OK, path
+        calls = made.made[answer.headers["x-request-id"]]
+        costs[who, path] = len(calls), sum(count for _, count in calls)
+    for visitor in visitors.values():
+        await visitor.client.aclose()
+    await rpc.stop()
+    return costs

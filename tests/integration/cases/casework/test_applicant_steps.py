@@ -1,0 +1,144 @@
+"""A case waits in a step of its applicant, and everybody concerned learns of it: over a real PostgreSQL."""
+
+import json
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.scheduled_events import Due
+from contracts.actors import FILE_SCOPE, SYSTEM, Actor, Mandate
+from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, NotPermitted
+from services.cases import commands
+from services.cases.application import Application
+from services.cases.casework import awaited_steps, deadline_timers
+from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.lists import worklist
+from services.cases.overview import at_counter
+from services.cases.overview import queries as overview
+from services.cases.progress import queries as progress
+from tests.support.cases.appointments import Visited
+from tests.support.cases.second_officer import NOW, PERMIT
+from tests.support.cases.transactions import SHIPPED, transaction
+
+NAME = {"zh-Hans": "缴费", "zh-Hant": "繳費", "en": "Pay the fee"}
+PAY = {"code": "pay", "name": NAME, "role": "applicant", "next": ["decide"]}
+SENDER = Actor("sender", "sender", scopes=("contacts",))
+
+
+def with_payment():
+    described = SHIPPED.get(PERMIT).description
+    steps = [each | {"next": ["correct", "pay"]} if each["code"] == "accept" else each for each in described["steps"]]
+    return Catalogue([ServiceItem(described | {"steps": [*steps, PAY]})])
+
+
+CATALOGUE = with_payment()
+
+
+class Paying(Visited):
+    """An office with a case that waits for a payment."""
+
+    def do(self, actor, command, *arguments, at=NOW, **more):
+        with self.database.transaction() as session:
+            return command(transaction(session, actor, at, catalogue=CATALOGUE), *arguments, **more)
+
+    def file(self):
+        application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
+        filing = commands.prepare_filing(CATALOGUE, self.citizen, application)
+        return self.do(self.citizen, commands.submit_case, filing)["number"]
+
+    def run_notice(self):
+        """Run the scheduled notice, and return when it was due."""
+        taken = text("DELETE FROM schedule WHERE name = :name AND key = :number RETURNING due_at, data")
+        with self.database.transaction() as session:
+            row = session.execute(taken, {"name": awaited_steps.STEP, "number": self.number}).one_or_none()
+        if row:
+            self.do(SYSTEM, awaited_steps.notify, Due(self.number, row.due_at, json.loads(row.data)), at=row.due_at)
+        return row and row.due_at
+
+    def work(self, shown=None):
+        listed = self.do(self.approver, worklist.list_work, shown, None, 100, None)
+        return [each["number"] for each in listed["items"]]
+
+
+@pytest.fixture
+def office(cases_database):
+    return Paying(cases_database)
+
+
+def test_one_press_does_not_approve_past_the_step(office):
+    number = office.file()
+    with pytest.raises(ActionNotAllowed):
+        office.do(office.approver, commands.decide_at_once, number, "accept_and_approve")
+    file = office.file_of(number, office.approver)
+    assert (file["case"]["status"], file["decisions"]) == ("submitted", ["accept_and_refuse"])
+
+
+def test_the_applicant_is_notified_and_reminded_once(office):
+    assert office.run_notice() == NOW
+    office.act("claim")
+    assert [office.run_notice(), office.run_notice()] == [NOW + timedelta(days=7), None]
+    assert len(office.told("reminder.step-due%")) == 2
+    assert office.do(SENDER, progress.list_standing, [office.number])[office.number]["step"] == NAME
+
+
+def test_a_confirmation_counts_once_and_ends_the_notices(office):
+    read = office.case()["case"]["sequence"]
+    with pytest.raises(CaseChanged):
+        office.act("finish_step", versions=[read - 1])
+    office.act("claim")
+    for _ in range(2):
+        office.act("finish_step", office.citizen, versions=[read])
+    file = office.case()
+    assert [each["actor"] for each in file["history"] if each["event"] == "case.step-finished"] == ["citizen"]
+    assert (file["case"]["step"], file["case"]["due"]["state"]) == ("decide", "running")
+    office.run_notice()
+    assert office.told("reminder.step-due%") == []
+    office.act("approve")
+
+
+def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
+    office.do(SYSTEM, deadline_timers.recount_former, Due(office.number, NOW, {}))
+    assert office.case()["case"]["due"]["state"] == "stopped"
+
+
+def test_the_lists_say_whose_turn_it_is(office):
+    [waiting] = office.do(office.citizen, overview.get_overview, None)["waiting"]
+    [matter] = office.do(replace(office.citizen, act="carol", channel="hall"), at_counter.get_counter)
+    assert waiting["step"] == matter["step"] == NAME
+    running = office.file()
+    office.do(office.approver, commands.act_on_case, running, "accept")
+    office.do(office.citizen, commands.act_on_case, running, "finish_step")
+    assert office.work().index(running) < office.work().index(office.number)
+    assert {office.number, running} & set(office.work("waiting")) == {office.number}
+
+
+def confirmations(office):
+    return [each for each in office.case()["history"] if each["event"] == "case.step-finished"]
+
+
+def test_an_agent_confirms_the_step_if_the_mandate_covers_the_case(office):
+    agent = replace(office.citizen, act="bob", mandate=Mandate(item=PERMIT))
+    with pytest.raises(NotFound):
+        office.act("finish_step", replace(agent, mandate=Mandate(item="sole-trader")))
+    office.act("finish_step", agent)
+    with pytest.raises(NotPermitted):
+        office.act("finish_step", agent)
+    assert [each["actor"] for each in confirmations(office)] == ["agent"]
+    assert office.case()["case"]["due"]["state"] == "running"
+
+
+def test_only_the_partner_that_has_filed_the_case_confirms_the_step(office):
+    bank, other = (Actor(each, each, scopes=(FILE_SCOPE,), organisation=each) for each in ("bank", "other"))
+    application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
+    filing = replace(commands.prepare_filing(CATALOGUE, office.citizen, application), partner="bank", partner_name=NAME)
+    office.number = office.do(bank, commands.submit_case, filing)["number"]
+    office.act("accept")
+    with pytest.raises(NotFound):
+        office.act("finish_step", other)
+    office.act("finish_step", bank)
+    with pytest.raises(NotPermitted):
+        office.act("finish_step", bank)
+    assert [each["actor"] for each in confirmations(office)] == ["partner"]
+    assert (office.case()["case"]["step"], office.case()["case"]["due"]["state"]) == ("decide", "running")

@@ -1,0 +1,309 @@
+"""A correction is accepted only if everything that staff have asked for is there. What is missing or unusable is asked
+for again."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.scheduled_events import Due
+from contracts.actors import SYSTEM
+from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
+from onehall.local.fakes.virus_scanner import EICAR
+from services.cases import commands, queries
+from services.cases.casework import deadline_timers
+from services.cases.progress.store import list_requests
+from services.cases.progress.views import missing_names
+from services.cases.reminders.commands import remind_of_unsent
+from services.cases.store import load_case
+from services.cases.workflow.permissions import ANY_VERSION
+from tests.support.cases.attachments import CATALOGUE, EXAMPLE, OFFICER, Hall
+from tests.support.cases.transactions import transaction
+from tests.support.factories.sample_files import PDF, picture
+
+IDENTITY, PHOTO = {"document": "identity"}, {"document": "photo"}
+
+
+class Desk(Hall):
+    """Staff who work on cases in these tests. The clock moves on by a minute with each action."""
+
+    def act(self, number, actor, action, note=None, form=None, **details):
+        self.now += timedelta(minutes=1)
+        said = {"note": note, "form": form, "details": details or None, "versions": ANY_VERSION}
+        with self.database.transaction() as session:
+            return commands.act_on_case(transaction(session, actor, self.now, CATALOGUE), number, action, **said)
+
+    def ask(self, number, *missing, note=None):
+        return self.act(number, OFFICER, "request_correction", note, missing=list(missing))
+
+    def shown(self, number, actor=OFFICER):
+        with self.database.transaction() as session:
+            return queries.get_case_file(transaction(session, actor, catalogue=CATALOGUE), number)
+
+    def refused(self, number, actor, action, **asked):
+        with pytest.raises(InvalidInput) as refusal:
+            self.act(number, actor, action, **asked)
+        return [(fault["pointer"], fault["rule"], fault["value"]) for fault in refusal.value.faults]
+
+    @property
+    def clerk(self):
+        """The actor of a clerk who acts for the citizen at the counter."""
+        return replace(self.actor, client="hall", channel="hall", act="clerk-1")
+
+
+@pytest.fixture
+def desk(cases_database):
+    return Desk(cases_database)
+
+
+def test_a_correction_waits_for_each_document_that_was_asked_for(desk):
+    number = desk.file()
+    desk.ask(number, IDENTITY, PHOTO, {"text": "sign the form"})
+    lacks_photo = ("/documents/photo", "document", "photo")
+    assert desk.refused(number, desk.actor, "correct") == [("/documents/identity", "document", "identity"), lacks_photo]
+    assert desk.send(PDF[:-6] + EICAR + PDF[-6:], f"cases/{number}").status_code == 422
+    desk.work()
+    begun = desk.create(len(PDF), filename="a.pdf", document="identity", case=number).headers["location"]
+    assert desk.refused(number, desk.actor, "correct")[0] == ("/documents/identity", "upload", "incomplete")
+    assert desk.patch(begun, 0, PDF).status_code == 204
+    assert desk.shown(number, desk.actor)["outstanding"] == ["photo"]
+    assert desk.refused(number, desk.actor, "correct", form=EXAMPLE) == [lacks_photo]
+    assert desk.send(picture(), f"cases/{number}", "photo.png", "photo").status_code == 201
+    assert desk.act(number, desk.actor, "correct")["status"] == "submitted"
+    assert [entry["event"] for entry in desk.shown(number)["history"]][1:] == [
+        "case.correction-requested",
+        "case.corrected",
+    ]
+
+
+def test_what_is_wrong_in_the_form_and_what_is_missing_is_said_at_once(desk):
+    number = desk.file()
+    desk.ask(number, PHOTO)
+    faults = desk.refused(number, desk.actor, "correct", form=EXAMPLE | {"full_name": ""})
+    assert [pointer for pointer, *_ in faults] == ["/form/full_name", "/documents/photo"]
+
+
+def test_an_answer_in_words_goes_on_where_only_words_were_asked_for(desk):
+    number = desk.file()
+    desk.act(number, OFFICER, "request_correction", "Please sign.")
+    assert desk.act(number, desk.actor, "correct", "Signed at the hall")["status"] == "submitted"
+
+
+def test_a_field_that_was_asked_for_has_an_answer(desk):
+    optional = next(
+        name
+        for name, field in CATALOGUE.get("elderly-card").description["form"]["properties"].items()
+        if name in EXAMPLE
+        and name not in CATALOGUE.get("elderly-card").description["form"]["required"]
+        and "x-show-if" not in field
+    )
+    number = desk.do(
+        "submit_case", desk.actor, "elderly-card", {k: v for k, v in EXAMPLE.items() if k != optional}, None
+    )["number"]
+    desk.ask(number, {"field": optional})
+    assert desk.refused(number, desk.actor, "correct") == [(f"/form/{optional}", "required", True)]
+    assert desk.act(number, desk.actor, "correct", form=EXAMPLE)["status"] == "submitted"
+
+
+def test_a_file_that_staff_had_seen_before_they_asked_is_no_answer(desk):
+    number = desk.file()
+    assert desk.send(PDF, f"cases/{number}").status_code == 201
+    desk.ask(number, IDENTITY | {"text": "blurred"})
+    assert desk.refused(number, desk.actor, "correct") == [("/documents/identity", "document", "anew")]
+    assert desk.send(PDF, f"cases/{number}", "sharp.pdf").status_code == 201
+    assert desk.act(number, desk.actor, "correct")["status"] == "submitted"
+
+
+def test_a_clerk_says_what_was_handed_over_on_paper(desk):
+    number = desk.file()
+    desk.ask(number, IDENTITY, PHOTO)
+    assert desk.refused(number, desk.actor, "correct", seen=["identity", "photo"]) == [("/seen", "atCounter", True)]
+    assert desk.refused(number, desk.clerk, "correct", seen=["identity"]) == [("/documents/photo", "document", "photo")]
+    assert desk.refused(number, desk.clerk, "correct", seen=["passport"])[0][:2] == ("/seen/0", "enum")
+    desk.act(number, desk.clerk, "correct", seen=["identity", "photo"])
+    assert desk.shown(number)["history"][-1]["details"] == {"seen": ["identity", "photo"]}
+    listed = desk.listed({"number": number})
+    assert (listed["missing"], listed["seen"]) == ([], ["identity", "photo"])
+
+
+def test_only_what_was_named_first_is_asked_for_again_and_why(desk):
+    number = desk.file()
+    first = desk.ask(number, IDENTITY, {"text": "a signature"})
+    assert desk.send(PDF, f"cases/{number}").status_code == 201
+    desk.act(number, desk.actor, "correct")
+    assert desk.shown(number)["again"] == [
+        IDENTITY | {"has_come": True},
+        {"text": "a signature", "has_come": False},
+    ]
+    for new in ([PHOTO], [IDENTITY, PHOTO], [{"text": "another page"}], [{"field": "full_name"}], []):
+        with pytest.raises(CorrectionAlreadyRequested):
+            desk.ask(number, *new, note="again")
+    with pytest.raises(InvalidInput) as refusal:
+        desk.ask(number, IDENTITY)
+    assert [fault["pointer"] for fault in refusal.value.faults] == ["/missing/0/text"]
+    desk.now += timedelta(days=2)
+    again = desk.ask(number, IDENTITY | {"text": "half of it is cut off"})
+    assert again["status"] == "correction_requested"
+    assert again["answer_by"] > first["answer_by"]
+    assert again["due"]["state"] == "stopped"
+    # a new file is needed now, and the former ones do not count
+    assert desk.refused(number, desk.actor, "correct") == [("/documents/identity", "document", "anew")]
+    assert desk.send(PDF, f"cases/{number}", "whole.pdf").status_code == 201
+    assert desk.act(number, desk.actor, "correct")["status"] == "submitted"
+    assert desk.ask(number, {"text": "a signature"})["status"] == "correction_requested"
+
+
+def test_words_that_were_asked_for_alone_can_be_repeated(desk):
+    number = desk.file()
+    desk.act(number, OFFICER, "request_correction", "Please hand in the lease.")
+    desk.act(number, desk.actor, "correct")
+    with pytest.raises(CorrectionAlreadyRequested):
+        desk.act(number, OFFICER, "request_correction", "And a photo.")
+    assert desk.ask(number, {"text": "Please hand in the lease."})["status"] == "correction_requested"
+
+
+def test_who_accepts_and_says_which_originals_they_saw_has_looked_at_all_that_lacks(desk):
+    number = desk.file()
+    unseen = desk.shown(number)["unseen"]
+    assert unseen == ["identity", "photo"]
+    assert [each[:2] for each in desk.refused(number, OFFICER, "accept", seen=["photo"])] == [
+        ("/seen/identity", "original")
+    ]
+    assert desk.act(number, OFFICER, "accept", seen=unseen)["status"] == "accepted"
+    assert desk.shown(number)["history"][-1]["details"] == {"seen": unseen}
+    assert desk.listed({"number": number})["missing"] == []
+
+
+def test_who_says_nothing_of_originals_accepts_as_ever(desk):
+    assert desk.act(desk.file(), OFFICER, "accept")["status"] == "accepted"
+
+
+def test_what_may_follow_need_not_have_been_seen(desk):
+    number = desk.file()
+    assert [each[0] for each in desk.refused(number, OFFICER, "accept_provisionally", missing=[PHOTO], seen=[])] == [
+        "/seen/identity"
+    ]
+    accepted = desk.act(number, OFFICER, "accept_provisionally", missing=[PHOTO], seen=["identity"])
+    assert accepted["status"] == "provisionally_accepted"
+
+
+def files_of(desk, number, actor):
+    asked = desk.shown(number, actor)["documents"]["asked"]
+    return [file for each in asked for file in each["files"]]
+
+
+@pytest.mark.slow
+def test_until_a_correction_is_submitted_its_files_are_the_citizens_own(desk):
+    number = desk.file()
+    before = desk.send(PDF, f"cases/{number}").json()["id"]
+    desk.ask(number, PHOTO)
+    photo = desk.send(picture(), f"cases/{number}", "photo.png", "photo").json()["id"]
+    assert [file["id"] for file in files_of(desk, number, OFFICER)] == [before]
+    assert [file["is_submitted"] for file in files_of(desk, number, desk.actor)] == [True, False]
+    # the officer reads that the photo is missing, in the file of the case and in the list of its documents
+    assert desk.shown(number)["outstanding"] == ["photo"]
+    assert desk.shown(number, desk.actor)["outstanding"] == []
+    listed = desk.do("list_documents", OFFICER, {"number": number})
+    assert [len(each["files"]) for each in listed["asked"]].count(0) == len(listed["asked"]) - 1
+    with pytest.raises(NotFound):
+        desk.do("get_attachment", OFFICER, photo)
+    assert desk.do("get_attachment", desk.actor, photo)["id"] == photo
+    # it can be deleted, and what was submitted before cannot
+    desk.do("delete_attachment", desk.actor, photo)
+    desk.work()
+    assert photo not in desk.objects
+    with pytest.raises(ActionNotAllowed):
+        desk.do("delete_attachment", desk.actor, before)
+    assert desk.refused(number, desk.actor, "correct") == [("/documents/photo", "document", "photo")]
+    better = desk.send(picture(), f"cases/{number}", "better.png", "photo").json()["id"]
+    desk.act(number, desk.actor, "correct")
+    assert [file["id"] for file in files_of(desk, number, OFFICER)] == [before, better]
+    assert desk.do("get_attachment", OFFICER, better)["id"] == better
+    with pytest.raises(ActionNotAllowed):
+        desk.do("delete_attachment", desk.actor, better)
+
+
+def test_without_an_open_question_a_file_reaches_the_department_at_once(desk):
+    number = desk.file()
+    sent = desk.send(PDF, f"cases/{number}").json()["id"]
+    assert [file["id"] for file in files_of(desk, number, OFFICER)] == [sent]
+
+
+def test_what_was_never_submitted_counts_when_the_ended_case_is_opened_again(desk):
+    """Programs of former releases may upload a document and never submit the answer. The case ends, and the department
+    opens it again with what is there."""
+    number = desk.file()
+    desk.ask(number, PHOTO)
+    photo = desk.send(picture(), f"cases/{number}", "photo.png", "photo").json()["id"]
+    desk.now += timedelta(days=60)
+    with desk.database.transaction() as session:
+        deadline_timers.pass_time(transaction(session, SYSTEM, desk.now, CATALOGUE), Due(number, desk.now, {}))
+    assert desk.shown(number)["case"]["status"] == "lapsed"
+    assert files_of(desk, number, OFFICER) == []
+    desk.act(number, OFFICER, "reopen", "The photo had been uploaded in time.")
+    assert [file["id"] for file in files_of(desk, number, OFFICER)] == [photo]
+
+
+def test_a_file_of_a_former_replica_is_handed_in_at_once(desk, cases_database):
+    number = desk.file()
+    desk.ask(number, PHOTO)
+    photo = desk.send(picture(), f"cases/{number}", "photo.png", "photo").json()["id"]
+    with cases_database.transaction() as session:
+        session.execute(text("UPDATE attachments SET answers = NULL WHERE id = :id"), {"id": photo})
+    assert [file["id"] for file in files_of(desk, number, OFFICER)] == [photo]
+
+
+def test_who_forgets_to_submit_is_reminded_that_only_this_is_missing(desk):
+    number = desk.file()
+    desk.ask(number, PHOTO, IDENTITY)
+
+    def reminders():
+        with desk.database.transaction() as session:
+            tx = transaction(session, SYSTEM, desk.now, CATALOGUE)
+            remind_of_unsent(tx, Due(number, desk.now, {}))
+            told = "SELECT count(*) FROM outbox WHERE body LIKE :number AND body LIKE '%answer-due%'"
+            return session.execute(text(told), {"number": f"%{number}%"}).scalar_one()
+
+    def missing():
+        with desk.database.transaction() as session:
+            asked = list_requests(session, [number])[number]
+            case = load_case(session, number)
+        return [name["en"] for name in missing_names(case, CATALOGUE.get("elderly-card").description, asked)]
+
+    both = missing()
+    assert len(both) == 2
+    desk.send(picture(), f"cases/{number}", "photo.png", "photo")
+    assert reminders() == 0, "something else is missing, too"
+    assert len(missing()) == 1
+    desk.send(PDF, f"cases/{number}")
+    assert reminders() == 1
+    (only,) = missing()
+    assert "not sent it yet" in only
+    desk.act(number, desk.actor, "correct")
+    assert reminders() == 1, "there is nothing left to do"
+
+
+@pytest.mark.parametrize("decision", ["approve", "refuse"])
+def test_reopening_an_approved_case_begins_a_new_round(desk, decision):
+    name = {"field": "full_name"}
+    number = desk.file()
+    desk.ask(number, IDENTITY)
+    desk.act(number, desk.clerk, "correct", seen=["identity"])
+    desk.act(number, OFFICER, "accept")
+    desk.act(number, OFFICER, decision, "because")
+    desk.act(number, replace(OFFICER, roles=("officer", "supervisor")), "reopen", "the name is wrong")
+    if decision == "refuse":
+        with pytest.raises(CorrectionAlreadyRequested):
+            desk.ask(number, name)
+        return
+    shown = desk.shown(number)
+    assert "request_correction" in shown["actions"]
+    assert "again" not in shown
+    desk.ask(number, name)
+    desk.act(number, desk.actor, "correct", form=EXAMPLE)
+    assert desk.shown(number)["again"] == [name | {"has_come": False}]
+    with pytest.raises(CorrectionAlreadyRequested):
+        desk.ask(number, IDENTITY, note="again")

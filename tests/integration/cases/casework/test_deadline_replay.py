@@ -1,0 +1,138 @@
+"""Limits that the former release has counted are counted again: those that were stored before the upgrade, and those
+that replicas of that release save while it goes on."""
+
+import uuid
+from dataclasses import replace
+from datetime import UTC, date, datetime
+from importlib import import_module
+
+import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy import text
+
+from chassis.db import scheduled_events
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
+from contracts.actors import Actor
+from services.cases import commands, queries
+from services.cases.application import Application
+from services.cases.casework import deadline_timers
+from services.cases.catalogue.yaml_loader import shipped
+from tests.support.cases.transactions import opened, transaction
+from tests.support.servers.old_schemas import stored_before
+
+CATALOGUE = shipped()
+CITIZEN = Actor(subject=str(uuid.uuid4()), client="web")
+COUNTER = replace(CITIZEN, client="hall", channel="hall", act="clerk-1")
+OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
+CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
+MONDAY, THURSDAY = date(2026, 3, 2), date(2026, 3, 5)
+PHOTO = {"missing": [{"document": "photo"}], "until": "2026-03-20"}
+
+
+def at(day, hour=10):
+    return datetime(2026, 3, day, hour - 8, tzinfo=UTC)
+
+
+class Office:
+    """A department during an upgrade. `former` saves a case as the former release does."""
+
+    def __init__(self, database):
+        self.database = database
+
+    def file(self):
+        form = dict(CATALOGUE.get("elderly-card").description["example"])
+        filing = commands.prepare_filing(CATALOGUE, CITIZEN, Application("elderly-card", form))
+        with self.at(at(2)) as tx:
+            return commands.submit_case(tx, filing)["number"]
+
+    def at(self, now, actor=CITIZEN):
+        return opened(self.database, actor=actor, now=now, calendars=WEEKDAYS_EVERYWHERE)
+
+    def act(self, number, actor, action, now, **details):
+        with self.at(now, actor) as tx:
+            return commands.act_on_case(tx, number, action, note="because", details=details, versions="*")
+
+    def former(self, number, **fields):
+        said = ", ".join(f"{name} = :{name}" for name in fields)
+        with self.database.transaction() as session:
+            session.execute(text(f"UPDATE cases SET {said} WHERE number = :number"), fields | {"number": number})  # noqa: S608
+
+    def recount(self, now):
+        """Do what is scheduled, and return the numbers of the cases that were counted again."""
+        done = set()
+
+        def count(session, due):
+            deadline_timers.recount_former(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
+            done.add(due.key)
+
+        scheduled_events.run_due(self.database, "cases", deadline_timers.RECOUNT, count, datetime.now(UTC))
+        return done
+
+    def due(self, number):
+        with self.at(at(2)) as tx:
+            due = queries.get_case(tx, number)["due"]
+            return due["state"], due["on"]
+
+    def moved(self, number):
+        with self.at(at(2)) as tx:
+            events = [entry["event"] for entry in queries.get_history(tx, number)["items"]]
+        return events.count("case.limit-moved")
+
+    def corrected_in_the_evening(self):
+        """Return a case whose last day was Tuesday. The correction came on Thursday evening."""
+        number = self.file()
+        self.act(number, CLERK, "request_correction", at(3))
+        self.act(number, CITIZEN, "correct", at(5, 23))
+        self.former(number, promised_left=0, due_on=THURSDAY, clock_from=THURSDAY)
+        return number
+
+    def without_photo(self):
+        """Return a case that waits for a photo since Monday. It was escalated on Friday."""
+        number = self.file()
+        self.act(number, OFFICER, "accept_provisionally", at(2), **PHOTO)
+        self.former(number, clock_from=MONDAY, due_on=THURSDAY, due_stage=3)
+        return number
+
+
+MIGRATION = import_module("services.cases.migrations.versions.0056_recounted_limits")
+
+
+@pytest.fixture
+def new_database(servers, monkeypatch, tmp_path):
+    """Yield a database of this test alone, with all migrations: today's commands need today's tables."""
+    yield from stored_before("9999", servers, monkeypatch, tmp_path, "cases")
+
+
+def migrate_again(database):
+    """Run the migration as if everything had been stored before it."""
+    with database.transaction() as session, Operations.context(MigrationContext.configure(session)):
+        MIGRATION.downgrade()
+        MIGRATION.upgrade()
+
+
+def test_what_was_stored_is_counted_again_and_nobody_has_less_time(new_database):
+    office = Office(new_database)
+    corrected, provisional, untouched = office.corrected_in_the_evening(), office.without_photo(), office.file()
+    before = office.due(untouched)
+    migrate_again(new_database)
+    assert office.recount(at(6)) == {corrected, provisional}
+    assert office.due(corrected) == ("running", "2026-03-06")
+    assert office.due(provisional) == ("stopped", None)
+    assert office.due(untouched) == before
+    assert [office.moved(number) for number in (corrected, provisional, untouched)] == [1, 0, 0]
+    assert office.act(provisional, COUNTER, "supply", at(16), seen=["photo"])["due"]["on"] == "2026-03-19"
+
+
+def test_what_a_replica_of_the_former_release_saves_is_counted_again(cases_database):
+    office = Office(cases_database)
+    office.recount(at(2))
+    corrected, provisional = office.corrected_in_the_evening(), office.without_photo()
+    supplied = office.file()
+    office.act(supplied, OFFICER, "accept_provisionally", at(2), **PHOTO)
+    office.act(supplied, COUNTER, "supply", at(16), seen=["photo"])
+    # the former release does not start the clock, because it has never stopped it
+    office.former(supplied, clock_from=None, due_on=THURSDAY)
+    assert office.recount(at(16)) == {corrected, provisional, supplied}
+    assert [office.due(number) for number in (provisional, supplied)] == [("stopped", None), ("running", "2026-03-19")]
+    assert office.recount(at(16)) == set()

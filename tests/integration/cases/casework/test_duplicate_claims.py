@@ -1,0 +1,367 @@
+"""Staff read that the same number, such as that of an invoice, is in another case. Applicants read nothing of it."""
+
+import secrets
+import uuid
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import Actor, Mandate
+from contracts.errors import NotPermitted
+from services.cases import commands, queries
+from services.cases import store as cases
+from services.cases.application import Application
+from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.drafts import commands as drafts
+from services.cases.drafts import queries as draft_queries
+from services.cases.duplicate_claims import commands as repeats
+from services.cases.duplicate_claims import queries as repeated
+from services.cases.encryption import AnswerHashes, seals_of
+from services.cases.joint import application_checks as joint_filing
+from services.cases.joint import commands as joint_commands
+from services.cases.joint_parts import store as joint_parts
+from services.cases.joint_parts.domain import JointCase
+from services.cases.joint_parts.store import Held
+from services.cases.overview import at_counter
+from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.checks.sql_counter import counting
+from tests.support.factories.encryption_keys import KEY, SEALS
+
+NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
+REFUND, BIRTH, PERMIT = "medical-reimbursement", "birth-registration", "residence-permit"
+OFFICER = Actor("dan", "web", roles=("officer",), department="market-regulation")
+REGISTRAR = Actor("eve", "web", roles=("officer",), department="civil-affairs")
+CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
+OTHER_KEY = "B" * 43
+
+
+class City:
+    def __init__(self, database):
+        self.database, self.now, self.catalogue = database, NOW, SHIPPED
+
+    def within(self, actor, work, *arguments, seals=SEALS, **more):
+        with self.database.transaction() as session:
+            tx = replace(transaction(session, actor, self.now, self.catalogue), seals=seals)
+            return work(tx, *arguments, **more)
+
+    def file(self, item, citizen=None, **answers):
+        citizen = replace(citizen or Actor(str(uuid.uuid4()), "web"), acr=3)
+        form = self.catalogue.get(item).description["example"] | answers
+        filing = commands.prepare_filing(self.catalogue, citizen, Application(item, form))
+        return self.within(citizen, commands.submit_case, filing)["number"]
+
+    def act(self, number, actor, *actions, **more):
+        for action in actions:
+            self.within(actor, commands.act_on_case, number, action, **more)
+
+    def told(self, number, actor=OFFICER, **more):
+        found = self.within(actor, queries.get_case, number, **more).get("repeats", [])
+        if actor.subject != actor.client:
+            assert found == self.within(actor, queries.get_case_file, number, **more)["repeats"]
+        return [each["number"] for each in found]
+
+    def count_older(self, catalogue=None, hashes=SEALS.answers, keys=None, read=None):
+        return repeats.count_older(self.database, catalogue or self.catalogue, hashes, keys, read)
+
+
+@pytest.fixture
+def city(cases_database):
+    return City(cases_database)
+
+
+@pytest.fixture
+def invoice():
+    return secrets.token_hex(9).upper()
+
+
+def test_an_invoice_that_comes_again_is_told_by_whomever(city, invoice):
+    citizen = Actor(str(uuid.uuid4()), "web")
+    first = city.file(REFUND, citizen, invoice_number=invoice)
+    assert city.told(first) == []
+    city.act(first, OFFICER, "accept", "approve")
+    second, third = city.file(REFUND, citizen, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
+    assert city.told(second) == [third, first]
+    assert city.told(third) == [second, first]
+    (one, _) = city.within(OFFICER, queries.get_case, third)["repeats"]
+    assert one["answers"] == ["invoice_number"]
+    assert (one["may_open"], one["status"]) == (True, "submitted")
+    program = Actor("dept", "dept", department="market-regulation", scopes=("cases",))
+    assert city.told(third, program) == [second, first]
+    city.act(third, OFFICER, "accept", "approve")
+
+
+def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
+    citizen = Actor(str(uuid.uuid4()), "web")
+    first, second = city.file(REFUND, invoice_number=invoice), city.file(REFUND, citizen, invoice_number=invoice)
+    agent = replace(citizen, act="bob", mandate=Mandate(REFUND))
+    at_the_counter = replace(citizen, act="carol", channel="hall", client="hall")
+    for reader in (citizen, agent, at_the_counter):
+        assert city.told(second, reader) == []
+        assert first not in str(city.within(reader, queries.get_case_file, second))
+
+
+@pytest.mark.parametrize("spelled", ["x 510-0000 {}", "Ｘ５１０００００{}", "x5100000\u200b{}", "X５１０ 0000—{}"])
+def test_other_spellings_are_the_same_number(city, spelled):
+    serial = secrets.token_hex(6)
+    known = repeats.domain.spelled(f"X5100000{serial.upper()}")
+    assert repeats.domain.spelled(spelled.format(serial)) == known
+    assert repeats.domain.spelled(spelled.format(serial[::-1] + "0")) != known
+
+
+@pytest.mark.parametrize(("one", "other"), [(12.5, 125), (1.0, "10"), (-3, 3), ({"a": 1, "b": 2}, {"a": 12, "b": 2})])
+def test_other_numbers_are_not_the_same(one, other):
+    assert repeats.domain.spelled(one) != repeats.domain.spelled(other)
+
+
+@pytest.mark.parametrize(("one", "other"), [(1.0, 1), (5, "5"), ({"a": 1, "b": 2}, {"b": 2, "a": 1}), (None, " - ")])
+def test_the_same_value_is_the_same_however_it_was_sent(one, other):
+    assert repeats.domain.spelled(one) == repeats.domain.spelled(other)
+
+
+def test_equal_answers_to_different_questions_are_not_the_same():
+    item = {"code": "refund", "counts_once": [{"answers": ["invoice"]}, {"answers": ["receipt"]}]}
+    invoice, receipt = repeats.domain.counted_in(item, {"invoice": "7", "receipt": "7"})
+    assert invoice.text != receipt.text
+
+
+def test_cases_that_ended_without_an_approval_do_not_alarm(city, invoice):
+    citizen = Actor(str(uuid.uuid4()), "web")
+    refused, not_accepted, withdrawn = (city.file(REFUND, citizen, invoice_number=invoice) for _ in range(3))
+    last = city.file(REFUND, invoice_number=invoice)
+    assert len(city.told(last)) == 3
+    city.act(refused, OFFICER, "accept", "refuse", note="The invoice cannot be read.")
+    city.act(not_accepted, OFFICER, "not_accept", note="This is another department's.")
+    city.act(withdrawn, citizen, "withdraw")
+    assert city.told(last) == []
+
+
+def test_a_corrected_number_counts_instead_of_the_former_one(city, invoice):
+    citizen, right = Actor(str(uuid.uuid4()), "web"), secrets.token_hex(9).upper()
+    mistyped = city.file(REFUND, citizen, invoice_number=invoice)
+    of_former, of_right = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=right)
+    city.act(mistyped, OFFICER, "request_correction", note="Check the number of the invoice.")
+    city.act(mistyped, citizen, "correct", form=SHIPPED.get(REFUND).description["example"] | {"invoice_number": right})
+    assert city.told(of_former) == []
+    assert city.told(of_right) == [mistyped]
+    assert city.told(mistyped) == [of_right]
+
+
+def test_a_permit_counts_while_it_is_valid_until_it_may_be_renewed(city):
+    holder = {"id_document": "home_return_permit", "id_number": f"H{secrets.randbelow(10**8):08}"}
+    first = city.file(PERMIT, **holder)
+    city.act(first, REGISTRAR, "accept", "approve")
+    second = city.file(PERMIT, **holder)
+    assert city.told(second, REGISTRAR) == [first]
+    city.now = NOW + timedelta(days=340)
+    assert city.told(second, REGISTRAR) == []
+
+
+def test_who_may_not_see_the_other_case_learns_whom_to_ask(city, invoice):
+    shared = [{"answers": ["invoice_number"], "shared_as": "hospital-invoice"}]
+    here = SHIPPED.get(REFUND).description | {"counts_once": shared}
+    # no test lists the cases of this department: the item is in the catalogue of this test alone
+    elsewhere = here | {"code": "medical-aid", "department": "medical-insurance"}
+    others = [item for item in SHIPPED.all() if item.code != REFUND]
+    city.catalogue = Catalogue([*others, ServiceItem(here), ServiceItem(elsewhere)])
+    first, second = city.file(REFUND, invoice_number=invoice), city.file("medical-aid", invoice_number=invoice)
+    insurer = replace(REGISTRAR, department="medical-insurance")
+    (seen,) = city.within(insurer, queries.get_case, second)["repeats"]
+    assert {name: value for name, value in seen.items() if value is not None} == {
+        "answers": ["invoice_number"],
+        "number": first,
+        "department": "market-regulation",
+        "region": here["region"],
+        "may_open": False,
+    }
+
+
+def test_parts_of_one_joint_case_do_not_alarm_each_other(city):
+    number = f"X{secrets.randbelow(10**9):09}"
+    first, second, third = (city.file(BIRTH, birth_certificate_number=number) for _ in range(3))
+    with city.database.transaction() as session:
+        listed = [cases.load_case(session, each) for each in (first, second, third)]
+        joint = JointCase("", "birth", 10, listed[1].applicant, "web", NOW)
+        whole = joint_parts.insert(session, joint, [Held(BIRTH, 16, [], "{}")], key=None, digest=b"", day=NOW.date())
+        session.execute(
+            text("UPDATE cases SET joint = :joint WHERE number = ANY (:numbers)"),
+            {"joint": whole, "numbers": [second, third]},
+        )
+        listed = [cases.load_case(session, each) for each in (first, second, third)]
+        found = repeated.find_repeated(transaction(session, REGISTRAR, NOW), listed)
+    assert {each: [other["number"] for other in others] for each, others in found.items()} == {
+        first: [third, second],
+        second: [first],
+        third: [first],
+    }
+
+
+def test_the_clerk_reads_it_before_filing_and_in_the_list_of_the_visit(city, invoice):
+    first, citizen = city.file(REFUND, invoice_number=invoice), Actor(str(uuid.uuid4()), "hall", "hall")
+    visit, form = replace(citizen, act="carol"), {"invoice_number": invoice.lower()}
+    draft = str(uuid.uuid4())
+    (told,) = city.within(visit, repeated.list_typed, REFUND, form, draft)
+    assert (told["number"], told["may_open"]) == (first, True)
+    for stranger in (citizen, OFFICER, replace(visit, mandate=Mandate(REFUND))):
+        with pytest.raises(NotPermitted):
+            city.within(stranger, repeated.list_typed, REFUND, form, draft)
+    second = city.file(REFUND, citizen, invoice_number=invoice)
+    (entry,) = city.within(visit, at_counter.get_counter)
+    assert (entry["number"], entry["next"], [each["number"] for each in entry["repeats"]]) == (
+        second,
+        "accept",
+        [first],
+    )
+
+
+def test_a_form_that_was_just_filed_is_not_its_own_repeat(city, invoice):
+    visit, draft = Actor(str(uuid.uuid4()), "hall", "hall", act="carol", acr=3), str(uuid.uuid4())
+    form = SHIPPED.get(REFUND).description["example"] | {"invoice_number": invoice}
+    filing = commands.prepare_filing(SHIPPED, visit, Application(REFUND, form, draft))
+    city.within(visit, commands.submit_case, filing)
+    assert city.within(visit, repeated.list_typed, REFUND, form, draft) == []
+    assert len(city.within(visit, repeated.list_typed, REFUND, form, str(uuid.uuid4()))) == 1
+
+
+def test_the_clerk_reads_it_before_filing_a_joint_form_too(city):
+    visit, draft = Actor(str(uuid.uuid4()), "hall", "hall", act="carol", acr=3), str(uuid.uuid4())
+    certificate = f"X{secrets.randbelow(10**9):09}"
+    first = city.file(BIRTH, birth_certificate_number=certificate)
+    form = SHIPPED.get("birth").description["example"] | {"birth_certificate_number": certificate}
+    # cases of other tests may have the other answers of the example
+    told = {each["number"]: each["answers"] for each in city.within(visit, repeated.list_typed, "birth", form, draft)}
+    assert told[first] == ["birth_certificate_number"]
+    filing = joint_filing.prepare(SHIPPED, visit, Application("birth", form, draft))
+    city.within(visit, joint_commands.submit_joint_case, filing)
+    kept = city.within(visit, drafts.save_draft, str(uuid.uuid4()), "birth", form, 0)["id"]
+    assert first in [each["number"] for each in city.within(visit, draft_queries.get_draft, kept)["repeats"]]
+    citizen = replace(visit, act=None, client="web", channel="web")
+    assert city.within(citizen, draft_queries.get_draft, kept)["repeats"] == []
+    again = city.within(visit, repeated.list_typed, "birth", form, draft)
+    assert {each["number"] for each in again} == told.keys(), "a form that was just filed is not its own repeat"
+
+
+@pytest.mark.slow
+def test_older_cases_are_found_after_the_service_has_read_them(city, invoice, monkeypatch):
+    monkeypatch.setattr(repeats, "_AT_ONCE", 2)
+    numbers = [city.file(REFUND, invoice_number=invoice) for _ in range(3)]
+    with city.database.transaction() as session:
+        session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:numbers)"), {"numbers": numbers})
+    assert city.told(numbers[0]) == []
+    assert city.count_older() >= 3
+    assert city.count_older() == 0
+    assert city.told(numbers[0]) == numbers[:0:-1]
+
+
+def test_older_cases_are_found_in_a_database_that_sorts_like_a_dictionary(city):
+    # the usual image of PostgreSQL makes such databases, in which signs come before digits
+    sorted_first = text('SELECT CAST(:number AS text) < CAST(:last AS text) COLLATE "en-x-icu"')
+    with city.database.transaction() as session:
+        asked = {"number": city.file(REFUND), "last": repeats._AFTER_ALL}
+        assert session.execute(sorted_first, asked).scalar_one()
+
+
+def test_who_has_read_all_cases_looks_only_at_newer_and_corrected_ones(city, invoice):
+    read, right = {}, secrets.token_hex(9).upper()
+    older, corrected, of_right = (city.file(REFUND, invoice_number=each) for each in (invoice, invoice, right))
+    city.count_older(read=read)
+    city.now = datetime.now(UTC)
+    newer = city.file(REFUND, invoice_number=right)
+    with city.database.transaction() as session:
+        session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:all)"), {"all": [older, newer]})
+    assert city.count_older(read=read) == 1
+    assert city.told(of_right) == [newer]
+    with city.database.transaction() as session:
+        cases.save_form(session, corrected, cases.load_form(session, corrected) | {"invoice_number": right})
+    city.count_older(read=read)
+    assert city.told(of_right) == [newer, corrected]
+    assert city.count_older() >= 1, "another process knows nothing of it"
+
+
+def test_a_correction_by_a_former_replica_is_read_again(city, invoice):
+    right = secrets.token_hex(9).upper()
+    corrected, of_former = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
+    of_right = city.file(REFUND, invoice_number=right)
+    with city.database.transaction() as session:
+        # the former release only saves the form
+        cases.save_form(session, corrected, cases.load_form(session, corrected) | {"invoice_number": right})
+    assert city.told(of_former) == []
+    city.count_older()
+    assert city.told(of_right) == [corrected]
+
+
+def test_whoever_changes_a_case_meanwhile_is_not_waited_for(city, invoice):
+    held, free = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
+    with city.database.transaction() as session:
+        session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:numbers)"), {"numbers": [held, free]})
+    with city.database.transaction() as session:
+        cases.lock_case(session, held)
+        city.count_older()
+        assert city.told(held) == [free]
+    assert city.told(free) == []
+    city.count_older()
+    assert city.told(free) == [held]
+
+
+def test_an_item_that_names_other_answers_counts_older_cases_too(city):
+    address = {"registered_address": f"{uuid.uuid4()} Road"}
+    holders = [f"H{n}{secrets.randbelow(10**7):07}" for n in range(2)]
+    numbers = [city.file(PERMIT, id_document="home_return_permit", id_number=each, **address) for each in holders]
+    assert city.told(numbers[0], REGISTRAR) == []
+    described = SHIPPED.get(PERMIT).description | {"counts_once": [{"answers": ["registered_address"]}]}
+    city.catalogue = Catalogue([*(item for item in SHIPPED.all() if item.code != PERMIT), ServiceItem(described)])
+    city.count_older()
+    assert city.told(numbers[0], REGISTRAR) == [numbers[1]]
+    city.count_older(SHIPPED)
+
+
+def test_numbers_are_found_while_the_key_changes_and_afterwards(city, invoice):
+    numbers = [city.file(REFUND, invoice_number=invoice) for _ in range(2)]
+    both, new = seals_of(OTHER_KEY, KEY), seals_of(OTHER_KEY)
+
+    def told(seals):
+        found = city.within(OFFICER, queries.get_case, numbers[0], seals=seals).get("repeats", [])
+        return [each["number"] for each in found]
+
+    assert told(both) == [numbers[1]]
+    assert city.count_older(hashes=both.answers) == 0, "replicas with either key leave the other's hashes alone"
+    assert city.count_older(hashes=both.answers, keys=[both.answers.id]) >= 2
+    assert told(new) == [numbers[1]]
+    city.count_older()
+
+
+def test_hashes_need_the_key():
+    assert AnswerHashes(KEY).hash("1") != AnswerHashes(OTHER_KEY).hash("1")
+
+
+def test_what_a_filing_costs(city, invoice):
+    plain = {name: value for name, value in SHIPPED.get(REFUND).description.items() if name != "counts_once"}
+    without = Catalogue([*(item for item in SHIPPED.all() if item.code != REFUND), ServiceItem(plain)])
+    costs = []
+    for city.catalogue in (without, SHIPPED):
+        with counting(city.database) as statements:
+            city.file(REFUND, invoice_number=invoice)
+        costs.append((len(statements), statements.trips))
+    # one statement more, which is sent together with the next one
+    assert costs == [(3, 2), (4, 2)]
+
+
+def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
+    digits = str(secrets.randbelow(10**12) + 10**12)
+    first = city.file(REFUND, invoice_number=f"0{digits}")
+    for spelled in (digits, f"NO0{digits}", f"NO{digits}"):
+        assert first in city.told(city.file(REFUND, invoice_number=spelled))
+    assert {repeats.domain.spelled(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")} == {digits}
+    assert [repeats.domain.spelled(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
+
+
+@pytest.mark.parametrize("ending", ["withdraw", "refuse"])
+def test_a_payment_still_counts_after_its_case_was_reopened(city, invoice, ending):
+    citizen = Actor(str(uuid.uuid4()), "web")
+    paid = city.file(REFUND, citizen, invoice_number=invoice)
+    city.act(paid, OFFICER, "accept", "approve")
+    city.act(paid, OFFICER, "reopen", note="The sum is wrong.", versions="*")
+    city.act(paid, citizen if ending == "withdraw" else OFFICER, ending, note="It ends here.")
+    (other,) = city.within(OFFICER, queries.get_case, city.file(REFUND, invoice_number=invoice))["repeats"]
+    assert (other["number"], other["was_approved"]) == (paid, True)

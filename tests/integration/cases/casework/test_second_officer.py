@@ -1,0 +1,369 @@
+"""What an applicant has is taken back by two officers, or by the supervisor: over a real PostgreSQL. One exception is
+for somebody who has just approved by mistake."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import Actor
+from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
+from services.cases import commands, queries
+from services.cases.declarations import verification
+from services.cases.lists import worklist
+from services.cases.results import commands as results
+from services.cases.results import queries as result_queries
+from services.cases.results import store as result_store
+from services.cases.results.newer_certificate import get_newer
+from services.cases.results.rate_limits import ResultKeys
+from services.cases.second_officer_confirmation import commands as taking_back
+from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
+from tests.support.cases.transactions import SHIPPED
+from tests.support.factories.encryption_keys import KEY, SEALS
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database)
+
+
+def reopen(office, number, actor, at=LATER):
+    office.do(actor, commands.act_on_case, number, "reopen", note="because", versions="*", at=at)
+
+
+def revoke(office, number, actor, at=LATER, reason="error"):
+    office.do(actor, results.revoke_result, number, reason, "because", at=at)
+
+
+TAKES_BACK = [(reopen, "reopen"), (revoke, "revoke")]
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_one_officer_alone_takes_back_no_certificate(office, take_back, act):
+    number = office.approve()
+    for officer in (office.colleague, office.approver):
+        with pytest.raises(NotPermitted) as refused:
+            take_back(office, number, officer)
+        assert refused.value.args == (act, SECOND_OFFICER)
+    assert office.status(number) == "valid"
+
+
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_the_supervisor_of_the_department_takes_back_alone(office, take_back, act):
+    number = office.approve()
+    with pytest.raises((NotPermitted, NotFound)):
+        take_back(office, number, office.officer("supervisor", department="market-regulation"))
+    take_back(office, number, office.supervisor)
+    assert office.status(number) == "revoked"
+
+
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_who_has_approved_by_mistake_takes_it_back_alone_for_ten_minutes(office, take_back, act):
+    number = office.approve()
+    with pytest.raises(NotPermitted):
+        take_back(office, number, office.colleague, at=NOW)
+    take_back(office, number, office.approver, at=NOW + timedelta(minutes=10))
+    assert office.status(number) == "revoked"
+
+
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_what_somebody_has_downloaded_is_no_mere_mistake(office, take_back, act):
+    number = office.approve()
+    office.download(number, at=NOW)
+    with pytest.raises(NotPermitted):
+        take_back(office, number, office.approver, at=NOW)
+
+
+def test_what_was_collected_at_the_counter_is_no_mere_mistake(office):
+    number = office.approve("birth-registration")
+    office.do(CLERK, commands.act_on_case, number, "deliver", details={"way": "counter"}, at=NOW)
+    with pytest.raises(NotPermitted):
+        reopen(office, number, office.approver, at=NOW)
+
+
+def test_another_reason_than_a_mistake_needs_two_at_any_time(office):
+    with pytest.raises(NotPermitted):
+        revoke(office, office.approve(), office.approver, at=NOW, reason="misused")
+
+
+def test_one_officer_reopens_a_refusal_because_it_takes_nothing_back(office):
+    number = office.file()
+    office.do(CLERK, commands.act_on_case, number, "accept", at=NOW)
+    office.do(office.approver, commands.act_on_case, number, "refuse", note="no", at=NOW)
+    reopen(office, number, office.colleague)
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+def test_a_program_with_the_departments_token_takes_nothing_back(office):
+    number = office.approve()
+    program = Actor("dept", "dept", department="civil-affairs", scopes=("cases",), roles=("officer", "supervisor"))
+    for take_back, _ in TAKES_BACK:
+        with pytest.raises(NotPermitted):
+            take_back(office, number, program, at=NOW)
+    with pytest.raises(NotPermitted):
+        office.do(program, taking_back.ask, number, "revoke", reason="error", note="because")
+
+
+@pytest.mark.parametrize(
+    ("act", "reason", "event"), [("reopen", None, "case.reopened"), ("revoke", "misused", "case.result-revoked")]
+)
+def test_a_colleague_confirms_what_an_officer_asks_for(office, act, reason, event):
+    number = office.approve()
+    request = office.do(office.approver, taking_back.ask, number, act, reason=reason, note="wrong person", versions="*")
+    assert office.status(number) == "valid"
+    asked = office.request_of(number, office.colleague)
+    assert (asked["act"], asked["note"], asked["may_confirm"]) == (act, "wrong person", True)
+    with pytest.raises(NotPermitted):
+        office.do(office.approver, taking_back.confirm, number, request)
+    office.do(office.colleague, taking_back.confirm, number, request)
+    assert office.status(number) == "revoked"
+    last = office.do(office.citizen, queries.get_history, number)["items"][-1]
+    assert (last["event"], last["note"], last["actor"]) == (event, "wrong person", "officer")
+
+
+def test_colleagues_read_who_asked_and_who_confirmed(office):
+    number = office.approve()
+    for officer, name in ((office.approver, "Dan"), (office.colleague, "Eve")):
+        office.do(officer, worklist.list_work, shown=None, cursor=None, limit=None, name=name)
+    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
+    office.do(office.colleague, taking_back.confirm, number, request)
+    last = office.file_of(number, office.third)["history"][-1]
+    assert (last["actor_name"], last["asked_by_name"]) == ("Eve", "Dan")
+    assert "asked_by_name" not in office.file_of(number, office.citizen)["history"][-1]
+
+
+def test_the_worklist_says_who_asks_and_why(office):
+    number = office.approve()
+    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong person", versions="*")
+    answer = office.do(office.colleague, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+    listed = {each["number"]: each["request"] for each in answer["items"]}
+    assert listed[number]["note"] == "wrong person"
+    assert answer["counts"]["to-confirm"] >= 1
+    stranger = office.officer(department="market-regulation")
+    answer = office.do(stranger, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+    assert number not in [each["number"] for each in answer["items"]]
+    office.do(office.approver, taking_back.end, number, request)
+
+
+def test_the_asker_withdraws_and_a_colleague_declines(office):
+    number = office.approve()
+    for who in (office.approver, office.colleague):
+        request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
+        office.do(who, taking_back.end, number, request)
+        assert office.request_of(number, office.colleague) is None
+        with pytest.raises(ActionNotAllowed):
+            office.do(office.colleague, taking_back.confirm, number, request)
+    assert office.status(number) == "valid"
+
+
+@pytest.mark.parametrize("act", ["reopen", "revoke"])
+def test_a_request_ends_when_the_case_is_reopened(office, act):
+    number = office.approve()
+    request = office.do(office.approver, taking_back.ask, number, act, reason="error", note="wrong", versions="*")
+    reopen(office, number, office.supervisor)
+    with pytest.raises(ActionNotAllowed):
+        office.do(office.colleague, taking_back.confirm, number, request)
+
+
+def test_a_request_stays_when_the_applicant_collects_the_result(office):
+    number = office.approve("birth-registration")
+    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
+    office.do(CLERK, commands.act_on_case, number, "deliver", details={"way": "counter"})
+    office.do(office.colleague, taking_back.confirm, number, request)
+    assert office.status(number) == "revoked"
+
+
+def test_a_request_to_revoke_stays_when_a_colleague_confirms_the_declarations(cases_database):
+    office, documents = Office(cases_database, "market-regulation"), SHIPPED.get("sole-trader").description["documents"]
+    declared = next(each["code"] for each in documents if each.get("may_be_declared"))
+    number = office.approve("sole-trader", declares=(declared,))
+    request = office.do(office.approver, taking_back.ask, number, "revoke", reason="misused", note="because")
+    office.do(office.third, verification.record, number, "confirmed", None)
+    office.do(office.colleague, taking_back.confirm, number, request)
+    assert office.status(number) == "revoked"
+
+
+def test_a_colleague_confirms_only_what_they_have_read(office):
+    number = office.approve()
+    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
+    version = office.file_of(number, office.colleague)["case"]["sequence"]
+    office.download(number)
+    with pytest.raises(CaseChanged):
+        office.do(office.colleague, taking_back.confirm, number, request, [version])
+    office.do(office.colleague, taking_back.confirm, number, request, [version + 1])
+
+
+def test_nobody_asks_for_what_is_not_possible(office):
+    number = office.approve()
+    with pytest.raises(InvalidInput):
+        office.do(office.approver, taking_back.ask, number, "reopen", note="", versions="*")
+    with pytest.raises(InvalidInput):
+        office.do(office.approver, taking_back.ask, number, "revoke", reason="x", note="because")
+    with pytest.raises(ActionNotAllowed):
+        office.do(office.approver, taking_back.ask, number, "untrue", note="because")
+    with pytest.raises(ActionNotAllowed):
+        office.do(office.supervisor, taking_back.ask, number, "reopen", note="because", versions="*")
+    with pytest.raises(NotFound):
+        office.do(replace(office.citizen, subject="x"), taking_back.ask, number, "reopen", note="because")
+    with pytest.raises(NotPermitted):
+        office.do(office.citizen, taking_back.ask, number, "reopen", note="because")
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+def test_two_officers_find_a_declaration_untrue(cases_database):
+    office, documents = Office(cases_database, "market-regulation"), SHIPPED.get("sole-trader").description["documents"]
+    declared = next(each["code"] for each in documents if each.get("may_be_declared"))
+    number = office.approve("sole-trader", declares=(declared,))
+    with pytest.raises(NotPermitted) as refused:
+        office.do(office.approver, verification.record, number, "untrue", "because", at=NOW)
+    assert refused.value.args == ("untrue", SECOND_OFFICER)
+    request = office.do(office.approver, taking_back.ask, number, "untrue", note="no such room")
+    office.do(office.colleague, taking_back.confirm, number, request)
+    assert office.status(number) == "revoked"
+
+
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_an_earlier_certificate_is_valid_again_when_its_renewal_was_a_mistake(office, take_back, act):
+    first, second = office.approve(), office.approve(at=NOW + timedelta(minutes=1))
+    assert office.status(first) == "superseded"
+    take_back(office, second, office.approver, at=NOW + timedelta(minutes=2))
+    assert (office.status(first), office.status(second)) == ("valid", "revoked")
+
+
+def test_a_revoked_result_leaves_nothing_to_take_back(office):
+    number = office.approve()
+    revoke(office, number, office.supervisor)
+    reopen(office, number, office.colleague)
+    with office.database.transaction() as session:
+        status = session.execute(text("SELECT status FROM cases WHERE number = :number"), {"number": number}).scalar()
+    assert status == "accepted"
+
+
+def by_two(office, number, act, reason=None):
+    request = office.do(office.approver, taking_back.ask, number, act, reason=reason, note="because", versions="*")
+    office.do(office.colleague, taking_back.confirm, number, request)
+
+
+def decide(office, number, actor, action="approve", **details):
+    office.do(actor, commands.act_on_case, number, action, note="because", details=details or None, versions="*")
+
+
+def execute(office, statement, number):
+    with office.database.transaction() as session:
+        session.execute(text(statement), {"number": number})
+
+
+def declared_permit(office, **more):
+    documents = SHIPPED.get(PERMIT).description["documents"]
+    return office.approve(declares=[each["code"] for each in documents if each.get("may_be_declared")], **more)
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+@pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
+def test_a_replaced_certificate_is_taken_back_by_two_and_for_good(office, take_back, act):
+    first, middle, last = (office.approve(at=NOW + timedelta(seconds=n)) for n in range(3))
+    # as a replica of the first releases leaves it
+    execute(office, "UPDATE results SET replaced_by = NULL WHERE number = :number", middle)
+    with pytest.raises(NotPermitted) as refused:
+        take_back(office, middle, office.colleague)
+    assert refused.value.args == (act, SECOND_OFFICER)
+    by_two(office, middle, act, "error")
+    assert [office.status(each) for each in (first, middle, last)] == ["superseded", "revoked", "valid"]
+    reopen(office, last, office.supervisor)
+    assert [office.status(each) for each in (first, middle, last)] == ["valid", "revoked", "revoked"]
+
+
+@pytest.mark.attack("an officer voids the permit of somebody they do not like")
+def test_who_reopens_a_refusal_alone_cannot_replace_a_newer_permit_with_it(office):
+    older = office.file()
+    office.do(CLERK, commands.act_on_case, older, "accept", at=NOW)
+    decide(office, older, office.approver, "refuse")
+    newer = office.approve()
+    reopen(office, older, office.colleague)
+    with pytest.raises(InvalidInput) as refused:
+        decide(office, older, office.colleague, newer="replace")
+    assert refused.value.faults == [{"pointer": "/newer", "rule": "reopenedAlone", "value": newer}]
+    assert office.status(newer) == "valid"
+    readers = (office.colleague, office.third)
+    assert [office.do(each, get_newer, older)["may_replace"] for each in readers] == [False, True]
+    decide(office, older, office.third, newer="replace")
+    assert (office.status(older), office.status(newer)) == ("valid", "superseded")
+
+
+def test_after_two_have_reopened_a_case_either_may_replace_the_newer_permit(office):
+    older, newer = office.approve(), office.approve()
+    by_two(office, older, "reopen")
+    decide(office, older, office.colleague, newer="replace")
+    assert (office.status(older), office.status(newer)) == ("valid", "superseded")
+
+
+@pytest.mark.parametrize(("act", "reason"), [("untrue", None), ("revoke", "misused")])
+def test_one_officer_does_not_cancel_what_two_have_found(office, act, reason):
+    # the approver's ten minutes have not passed
+    number = declared_permit(office, at=LATER)
+    by_two(office, number, act, reason)
+    for officer in (office.approver, office.third):
+        with pytest.raises(NotPermitted):
+            reopen(office, number, officer)
+    assert office.file_of(number, office.third)["second_officer"]["needed_for"][0] == "reopen"
+    by_two(office, number, "reopen")
+    assert office.file_of(number, office.third)["case"]["status"] == "accepted"
+
+
+@pytest.mark.parametrize("is_stored_by_previous_release", [False, True])
+def test_a_replaced_permit_with_a_false_declaration_is_never_valid_again(office, is_stored_by_previous_release):
+    old, new = declared_permit(office), office.approve()
+    if is_stored_by_previous_release:
+        execute(
+            office,
+            "UPDATE declaration_checks SET outcome = 'untrue', checked_at = now(),"
+            " checked_by = 'x' WHERE number = :number",
+            old,
+        )
+        with pytest.raises(NotPermitted):
+            reopen(office, old, office.approver, at=NOW)
+    else:
+        by_two(office, old, "untrue")
+        assert (office.status(old), office.status(new)) == ("revoked", "valid")
+    reopen(office, new, office.supervisor)
+    assert "valid" not in (office.status(old), office.status(new))
+
+
+def test_the_events_say_what_is_valid_now(office):
+    def data(number, event):
+        query = text("SELECT body::json FROM outbox WHERE subject = :number AND routing_key ^@ :event ORDER BY id DESC")
+        with office.database.transaction() as session:
+            return session.execute(query, {"number": number, "event": event}).scalar()["data"]
+
+    def reopened(number):
+        reopen(office, number, office.supervisor)
+        return tuple(data(number, "case.reopened")[name] for name in ("revoked", "restored"))
+
+    first, second, third, fourth = (office.approve() for _ in range(4))
+    assert reopened(third) == ("-", "-")
+    revoke(office, fourth, office.supervisor)
+    assert data(fourth, "case.result-revoked")["restored"] == second
+    assert reopened(second) == ("residence-permit-card", first)
+    assert reopened(first) == ("residence-permit-card", "-")
+    decide(office, first, office.approver, "refuse")
+    assert reopened(first) == ("-", "-")
+
+
+def test_a_certificate_stays_revoked_if_the_review_ends_in_a_refusal(office):
+    def statuses():
+        with office.database.transaction() as session:
+            codes = [content.code for _, content in result_store.list_of_case(session, SEALS.results, number)]
+        return [office.do(office.citizen, result_queries.verify, ResultKeys(KEY), code)["status"] for code in codes]
+
+    number = office.approve()
+    reopen(office, number, office.supervisor)
+    decide(office, number, office.approver, "refuse")
+    assert statuses() == ["revoked", "valid"]
+    # as releases up to 0.4 stored it
+    execute(office, "UPDATE results SET status = 'superseded' WHERE number = :number AND serial = 1", number)
+    assert statuses() == ["revoked", "valid"]
+    reopen(office, number, office.supervisor)
+    decide(office, number, office.approver)
+    assert statuses() == ["superseded", "superseded", "valid"]

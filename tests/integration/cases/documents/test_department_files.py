@@ -1,0 +1,206 @@
+"""A department's own system hands in files for the documents that the department has, and sends them again if it gets
+no answer. The gateway has a real store, and uses the real commands of `cases`."""
+
+import base64
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import WORK_SCOPE, Actor
+from services.cases import commands as case_commands
+from services.cases import store
+from services.cases.attachments import begin_upload, commands
+from services.cases.casework import staff
+from services.cases.officials.commands import hand_in_for_official
+from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
+from tests.support.factories.sample_files import PDF
+from tests.support.gateway.fakes import bearer
+from tests.support.servers.processes import wait_until
+
+ITEM = "birth-registration"
+OURS, THEIRS = "marriage-certificate", "household-register"
+OUYANG = {"official_id": "8017", "official_name": "欧阳明"}
+
+
+class Office(Hall):
+    def __post_init__(self):
+        super().__post_init__()
+        self.system = f"system-{uuid.uuid4()}"
+        self.as_system = Actor(self.system, self.system, department=OFFICER.department, scopes=(WORK_SCOPE,))
+        self.do("remember", self.as_system)
+        self.number = self.do("submit_case", self.actor, ITEM, CATALOGUE.get(ITEM).description["example"])["number"]
+        self.give(self.system)
+
+    def _remember(self, tx):
+        staff.remember(tx)
+
+    def _act(self, tx, action, **said):
+        case_commands.act_on_case(tx, self.number, action, versions="*", **said)
+
+    def _hand_in_for_official(self, tx, *sent):
+        return hand_in_for_official(tx, *sent)
+
+    def give(self, system):
+        self.do("act", OFFICER, "assign", details={"to": system})
+
+    def hand_in(self, name="report.pdf", document=OURS, key=None, fields=OUYANG, content=PDF, **claims):
+        """Send a file as a generated client does: the other fields follow it."""
+        said = {"sub": self.system, "client_id": self.system, "scope": WORK_SCOPE, "department": OFFICER.department}
+        parts = [
+            ("file", (name, content, "application/pdf")),
+            *((each, (None, value)) for each, value in fields.items()),
+        ]
+        headers = bearer(**(said | claims)) | ({"Idempotency-Key": key} if key else {})
+        return self.door.post(
+            f"/api/v1/cases/{self.number}/documents?document={document}", files=parts, headers=headers
+        )
+
+    def names(self, document=OURS):
+        """Return the names of the files for a document, as the applicant sees them."""
+        [asked] = [each for each in self.listed({"number": self.number})["asked"] if each["code"] == document]
+        return [each["name"] for each in asked["files"]]
+
+
+@pytest.fixture
+def office(cases_database):
+    office = Office(cases_database)
+    yield office
+    # remove what was refused, because the tests of other files count what is in the store
+    office.work()
+
+
+def test_a_system_hands_in_a_file_with_two_calls(office):
+    office.calls.clear()
+    answer = office.hand_in()
+    assert answer.status_code == 201, answer.text
+    assert office.calls == ["cases.begin_attachment", "cases.hand_in_for_official"]
+    assert (answer.json()["status"], office.names()) == ("clean", ["report.pdf"])
+    # it belongs to the department, so its applicant cannot delete it
+    assert (
+        office.door.request(
+            "DELETE", f"/api/v1/documents/{answer.json()['id']}", headers=bearer(sub=office.sub)
+        ).status_code
+        == 404
+    )
+
+
+@pytest.mark.bad_input("it sends the same act or file again with the same `Idempotency-Key`")
+def test_a_file_that_is_sent_again_is_there_once(office):
+    first, second = (office.hand_in(key="17") for _ in range(2))
+    assert (first.json()["id"], second.status_code) == (second.json()["id"], 201)
+    assert office.names() == ["report.pdf"]
+    assert office.hand_in("other.pdf", key="17").status_code == 422
+    assert office.hand_in(key="17", content=PDF + b"\n").status_code == 422
+    assert office.hand_in("other.pdf", key="18").status_code == 201
+    assert sorted(office.names()) == ["other.pdf", "report.pdf"]
+
+
+def test_a_file_that_is_sent_again_is_known_though_the_case_has_ended(office):
+    first = office.hand_in(key="17")
+    office.do("act", office.actor, "withdraw")
+    again = office.hand_in(key="17")
+    assert (again.status_code, again.json()["id"]) == (201, first.json()["id"])
+    assert office.hand_in(key="18").status_code == 409
+
+
+def test_a_file_that_is_sent_again_is_known_though_the_case_was_taken_back(office):
+    first = office.hand_in(key="17")
+    office.do("act", OFFICER, "release")
+    again = office.hand_in(key="17")
+    assert (again.status_code, again.json()["id"]) == (201, first.json()["id"])
+    assert office.hand_in(key="18").status_code == 403
+
+
+def test_an_upload_that_was_interrupted_begins_anew(office):
+    begun = ({"number": office.number}, OURS, "report.pdf", 1_000)
+    office.do("begin_attachment", office.as_system, *begun, idempotency_key="17")
+    assert office.hand_in(key="17").status_code == 201
+    assert office.names() == ["report.pdf"]
+
+
+def test_a_file_that_is_sent_again_while_it_arrives_is_kept(office, monkeypatch):
+    waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
+    sent = (office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
+    again = []
+
+    def arrive_and_send_again(hall, tx, *told):
+        file = hand_in_for_official(tx, *told)
+        again.append(pool.submit(office.do, "begin_attachment", *sent, idempotency_key="17"))
+        wait_until("the second request waits for the first", lambda: tx.session.execute(waits_for_me).scalar())
+        return file
+
+    monkeypatch.setattr(Office, "_hand_in_for_official", arrive_and_send_again)
+    with ThreadPoolExecutor(1) as pool:
+        first = office.hand_in(key="17").json()
+    second = again[0].result()
+    assert (second["id"], second.get("is_there")) == (first["id"], True)
+    assert office.names() == ["report.pdf"]
+
+
+def test_applicants_may_send_a_file_again_too(office):
+    by_applicant = {"sub": office.sub, "client_id": "web", "scope": "cases", "department": None}
+    for _ in range(2):
+        answer = office.hand_in("card.pdf", THEIRS, key="17", fields={}, **by_applicant)
+        assert answer.status_code == 201, answer.text
+    assert office.names(THEIRS) == ["card.pdf"]
+
+
+@pytest.mark.parametrize(
+    ("sent", "pointer"),
+    [
+        ({"document": THEIRS}, "/document"),
+        ({"fields": {}}, "/official"),
+        ({"fields": OUYANG | {"official_id": "13800138000"}}, "/official/id"),
+    ],
+)
+def test_what_is_wrong_is_named_and_leaves_nothing(office, sent, pointer):
+    answer = office.hand_in(**sent)
+    assert (answer.status_code, [each["pointer"] for each in answer.json()["errors"]]) == (422, [pointer])
+    assert office.names() == office.names(THEIRS) == []
+
+
+def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
+    office.do("act", OFFICER, "release")
+    assert office.hand_in().json()["needs"] == "assignment"
+    # while the file is on its way, too
+    office.give(office.system)
+
+    def take_back(hall, tx, *sent):
+        begun = begin_upload.begin_attachment(tx, *sent)
+        case_commands.act_on_case(tx.acting_as(OFFICER), office.number, "release", versions="*")
+        return begun
+
+    monkeypatch.setattr(Office, "_begin_attachment", take_back, raising=False)
+    assert office.hand_in().status_code == 403
+    assert office.names() == []
+
+
+def test_officers_cannot_take_a_case_back_between_the_check_and_the_file(office, cases_database, monkeypatch):
+    save_part, locked = commands.save_part, []
+
+    def save_after_the_officer(*sent, **more):
+        with cases_database.transaction() as other:
+            locked.append(store.lock_case_at_once(other, office.number))
+        return save_part(*sent, **more)
+
+    monkeypatch.setattr(commands, "save_part", save_after_the_officer)
+    assert office.hand_in().status_code == 201
+    assert locked == [None], "whoever changes the case has to wait"
+
+
+def test_no_file_comes_in_parts_without_an_official(office):
+    token = bearer(sub=office.system, client_id=office.system, scope=WORK_SCOPE, department=OFFICER.department)
+    about = {"case": office.number, "document": OURS, "filename": "report.pdf"}
+    said = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
+    begun = office.door.post(
+        "/api/v1/uploads", headers=token | TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": said}
+    )
+    assert (begun.status_code, office.names()) == (422, [])
+    assert "official_id" in begun.json()["errors"][0]["detail"]
+    # nor does the rest of a file whose first request was interrupted
+    left = office.do("begin_attachment", office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
+    headers = token | TUS | {name.replace("_", "-"): value for name, value in BYTES.items()} | {"Upload-Offset": "0"}
+    answer = office.door.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
+    assert (answer.status_code, left["id"] in office.objects) == (422, False)

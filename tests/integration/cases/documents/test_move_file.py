@@ -1,0 +1,81 @@
+"""A file that was handed in for the wrong document moves to the right one, without a new upload."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from contracts.actors import Actor
+from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
+from services.cases import commands as case_commands
+from services.cases import queries
+from services.cases.attachments import move_file
+from tests.support.cases.attachments import ENTRYPOINTS, OFFICER, OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures
+from tests.support.factories.sample_files import PDF, picture
+
+OUTCOME = {"media_type": "application/pdf", "sha256": "00" * 32}
+ENTRYPOINTS |= {
+    "get_attachment_for": move_file.get_attachment_for,
+    "move_attachment": move_file.move_attachment,
+    "act_on_case": case_commands.act_on_case,
+    "get_case_file": queries.get_case_file,
+}
+
+
+def move(hall: Hall, file: str, document: str, actor: Actor | None = None) -> str:  # noqa: F811
+    moved = hall.do("move_attachment", actor or hall.actor, file, document, OUTCOME)
+    return str(moved["document"])
+
+
+def test_in_a_draft_and_never_to_where_it_does_not_fit(hall: Hall) -> None:  # noqa: F811
+    draft = hall.begin()
+    documents = [each["code"] for each in hall.listed({"draft": draft})["asked"]]
+    first, other = documents[:2]
+    sent = hall.send(PDF, f"drafts/{draft}", document=first).json()
+    assert move(hall, sent["id"], other) == other
+    found = {each["code"]: len(each["files"]) for each in hall.listed({"draft": draft})["asked"]}
+    assert (found[first], found[other]) == (0, 1)
+    with pytest.raises(InvalidInput):
+        move(hall, sent["id"], "x")
+    with pytest.raises(NotFound):
+        move(hall, sent["id"], first, replace(hall.actor, subject="somebody-else"))
+
+
+def test_an_officer_moves_a_submitted_file_and_the_history_says_so(hall: Hall) -> None:  # noqa: F811
+    number = hall.file()
+    first, other = [each["code"] for each in hall.listed({"number": number})["asked"]][:2]
+    sent = hall.send(PDF, f"cases/{number}", document=first).json()
+    with pytest.raises(ActionNotAllowed):
+        move(hall, sent["id"], other)
+    with pytest.raises(NotFound):
+        move(hall, sent["id"], other, OTHER_OFFICER)
+    assert move(hall, sent["id"], other, OFFICER) == other
+    last = hall.do("get_case_file", OFFICER, number)["history"][-1]
+    assert (last["event"], last["actor"]) == ("work.document-moved", "officer")
+    assert last["details"] == {"document": other, "former": first}
+    hall.do("act_on_case", replace(OFFICER, subject="erin"), number, "claim")
+    with pytest.raises(NotPermitted):
+        move(hall, sent["id"], first, OFFICER)
+
+
+def test_a_moved_file_answers_a_request_that_is_older_than_the_file(hall: Hall) -> None:  # noqa: F811
+    number = hall.file()
+    first, other = [each["code"] for each in hall.listed({"number": number})["asked"]][:2]
+    sent = hall.send(PDF, f"cases/{number}", document=first).json()
+    asked = {"missing": [{"document": other}]}
+    hall.do("act_on_case", OFFICER, number, "request_correction", details=asked)
+    assert move(hall, sent["id"], other) == other
+    assert hall.do("act_on_case", hall.actor, number, "correct")["status"] == "submitted"
+
+
+def test_a_document_takes_no_more_files_than_it_may_have(hall: Hall) -> None:  # noqa: F811
+    draft = hall.begin()
+    first, other = [each["code"] for each in hall.listed({"draft": draft})["asked"]][:2]
+    sent = hall.send(picture("JPEG", (300, 400)), f"drafts/{draft}", "a.jpg", first).json()
+    most = next(each["most"] for each in hall.listed({"draft": draft})["asked"] if each["code"] == other)
+    for _ in range(most):
+        hall.send(PDF, f"drafts/{draft}", document=other).raise_for_status()
+    with pytest.raises(InvalidInput) as refused:
+        move(hall, sent["id"], other)
+    assert refused.value.args[0][0]["rule"] == "file.count"

@@ -1,0 +1,441 @@
+"""The catalogue in the database: a list is published completely or not at all, in versions, and every replica sees it.
+Also its commands."""
+
+import copy
+import uuid
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+import yaml
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.errors import InvalidInput, ItemNotOnline, ServiceUnavailable
+from services.cases import commands, queries
+from services.cases.application import Application
+from services.cases.catalogue import cache, publishing, store, yaml_loader
+from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.catalogue.errors import BrokenCatalogue
+from tests.support.cases.transactions import transaction
+from tests.support.factories.official_lists import as_csv, rows
+from tests.support.servers.command_line import call_command
+from tests.variants import long
+
+NOW = datetime(2026, 11, 24, 8, 0, tzinfo=UTC)
+REAL_LIST = Path("../shared/data/service-items-guangan.csv")
+
+
+@pytest.fixture(autouse=True)
+def nothing_stays(cases_database):
+    """Remove all items that the test has published, because all tests share the database."""
+    yield
+    with cases_database.transaction() as session:
+        session.execute(
+            text("DELETE FROM published_items WHERE NOT code = ANY (:shipped)"),
+            {"shipped": [item.code for item in yaml_loader.shipped().all()]},
+        )
+        store.raise_revision(session)
+
+
+class Replica:
+    """The catalogue as another process has it in memory. Call it to get the catalogue. `looks` reads changes from the
+    database, which the process does by a timer."""
+
+    def __init__(self, process, database):
+        self.process, self.database = process, database
+
+    def __call__(self):
+        return self.process.current(self.database)
+
+    def looks(self):
+        self.process.refresh(self.database)
+
+
+@pytest.fixture
+def replica(cases_database):
+    """A function that returns the catalogue of another process, which has just started."""
+
+    def start():
+        process = LiveCatalogue()
+        process.current(cases_database)
+        return Replica(process, cases_database)
+
+    return start
+
+
+@pytest.fixture
+def publish(cases_database):
+    def publish_files(*descriptions):
+        with cases_database.transaction() as session:
+            return publishing.publish_files(session, descriptions, NOW)
+
+    return publish_files
+
+
+@pytest.fixture
+def item():
+    """The complete description of a new item."""
+    description = copy.deepcopy(yaml_loader.shipped().get("elderly-card").description)
+    description.pop("official_code")
+    return description | {"version": 1, "code": f"card-{uuid.uuid4().hex[:8]}", "result": result_of("a-card")}
+
+
+def result_of(code):
+    name = {"zh-Hans": "证", "zh-Hant": "證", "en": "A card"}
+    return {"code": code, "name": name, "form": "certificate", "electronic": True}
+
+
+def closed(item):
+    """Return the description of an item that is no longer offered online."""
+    kept = ("code", "version", "name", "kind", "department", "region", "level", "audience")
+    return {name: item[name] for name in kept} | {"online": False}
+
+
+@pytest.fixture
+def run(cases_database, tmp_path):
+    """A function that runs `onehall catalogue` with these arguments. If an argument is bytes, they are written to a
+    file, and the command gets the path of the file."""
+    environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": cases_database.url}
+
+    def run(*arguments):
+        path = tmp_path / "list.csv"
+        for argument in arguments:
+            if isinstance(argument, bytes):
+                path.write_bytes(argument)
+        words = [str(path) if isinstance(argument, bytes) else str(argument) for argument in arguments]
+        return call_command(environment, "catalogue", *words)
+
+    return run
+
+
+def own_rows(count):
+    """Return `count` rows of an official list. No other test has used their codes."""
+    own = uuid.uuid4().hex[:9]
+    return [
+        row | {"item_code": f"{own}-{number}", "name": f"{own}{row['name']}"} for number, row in enumerate(rows(count))
+    ]
+
+
+def test_the_first_look_publishes_what_is_shipped(replica):
+    catalogue = replica()()
+    for shipped in yaml_loader.shipped().all():
+        assert catalogue.get(shipped.code).description == shipped.description
+
+
+def test_a_second_start_changes_nothing(replica):
+    assert replica()().revision == replica()().revision
+
+
+def test_a_change_reaches_every_replica(replica, publish, item):
+    one, two = replica(), replica()
+    publish(item)
+    for each in (one, two):
+        each.looks()
+    assert one().get(item["code"]).description == two().get(item["code"]).description == item
+    publish(item | {"version": 2, "promised_days": 2})
+    assert one().get(item["code"]).version == item["version"]
+    for each in (one, two):
+        each.looks()
+    assert [each().get(item["code"]).description["promised_days"] for each in (one, two)] == [2, 2]
+
+
+def test_an_older_release_publishes_nothing_older(cases_database, publish, item):
+    publish(item | {"version": 2})
+    with cases_database.transaction() as session:
+        done = publishing.seed(session, [item, item | {"version": 2, "promised_days": 1}], NOW)
+        assert (done.new, done.changed) == (0, 0)
+        assert cache.load(session).get(item["code"]).version == 2
+
+
+def test_the_catalogue_is_read_while_the_database_is_away(replica, cases_database, monkeypatch):
+    read = replica()
+
+    def away():
+        raise ServiceUnavailable("database")
+
+    monkeypatch.setattr(cases_database, "transaction", away)
+    with pytest.raises(ServiceUnavailable):
+        read.looks()
+    assert read().get("elderly-card")
+    with pytest.raises(ServiceUnavailable):
+        LiveCatalogue().current(cases_database)
+
+
+def test_one_version_says_one_thing(publish, item):
+    publish(item)
+    assert publish(item).unchanged == 1
+    with pytest.raises(BrokenCatalogue, match="use a higher version"):
+        publish(item | {"promised_days": 1})
+
+
+def test_a_broken_item_publishes_nothing_of_its_company(cases_database, publish, item):
+    broken = item | {"code": f"{item['code']}-2", "promised_days": 300}
+    with pytest.raises(BrokenCatalogue):
+        publish(item, broken)
+    with cases_database.transaction() as session:
+        assert item["code"] not in cache.load(session)
+
+
+def test_a_version_stays_as_it_was_published(cases_database, publish, item):
+    publish(item)
+    for statement in ("UPDATE item_versions SET content = '{}'", "DELETE FROM item_versions"):
+        with pytest.raises(DBAPIError, match="stays as it was published"), cases_database.transaction() as session:
+            session.execute(text(f"{statement} WHERE code = :code"), {"code": item["code"]})
+
+
+def test_a_case_keeps_the_version_it_was_filed_under(cases_database, replica, publish, item):
+    read = replica()
+    citizen = Actor(subject=str(uuid.uuid4()), client="web", channel="web")
+    officer = Actor(subject="dan", client="web", roles=("officer",), department=item["department"])
+    publish(item)
+    read.looks()
+    filing = commands.prepare_filing(read(), citizen, Application(item["code"], item["example"]))
+    with cases_database.transaction() as session:
+        number = commands.submit_case(transaction(session, catalogue=read(), now=NOW), filing)["number"]
+    newer = copy.deepcopy(item) | {"version": 2}
+    newer["form"]["required"].append("lives_alone")
+    newer["form"]["required"].append("emergency_contact")
+    publish(newer)
+    read.looks()
+    form = {name: value for name, value in item["example"].items() if name != "emergency_contact"}
+    with pytest.raises(InvalidInput):
+        commands.prepare_filing(read(), citizen, Application(item["code"], form))
+    with cases_database.transaction() as session:
+        commands.act_on_case(
+            transaction(session, officer, catalogue=read(), now=NOW), number, "request_correction", note="x"
+        )
+        commands.act_on_case(transaction(session, citizen, catalogue=read(), now=NOW), number, "correct", form=form)
+        file = queries.get_case_file(transaction(session, citizen, catalogue=read()), number)
+    assert file["case"]["item_version"] == file["item"]["version"] == 1
+    assert file["case"]["form"] == form
+
+
+def told_of(database, *codes):
+    """Return the events about items with these codes: their type, their number and the changes that they name."""
+    statement = text("SELECT body FROM outbox WHERE subject = ANY(:codes) ORDER BY id")
+    with database.transaction() as session:
+        events = [Envelope.from_json(body) for body in session.execute(statement, {"codes": list(codes)}).scalars()]
+    return [(event.type, event.sequence, event.data.changes) for event in events]
+
+
+def test_a_newer_version_tells_what_has_changed_for_citizens(cases_database, publish, item):
+    publish(item)
+    publish(item | {"version": 3, "promised_days": 1, "documents": item["documents"][:2]})
+    reworded = [each | {"name": item["name"]} for each in item["documents"][:2]]
+    publish(item | {"version": 4, "promised_days": 1, "documents": reworded, "keywords": {}})
+    assert told_of(cases_database, item["code"]) == [("item.changed", 3, "documents limits")]
+
+
+def test_an_imported_list_tells_nothing(cases_database, run):
+    records = own_rows(3)
+    run("import", as_csv(records))
+    records[1] |= {"name": "改了名字的事项", "kind": "公共服务"}
+    run("import", as_csv(records))
+    assert told_of(cases_database, *(row["item_code"] for row in records)) == []
+
+
+def test_a_list_is_imported_once(run, replica):
+    read, records = replica(), own_rows(60)
+    assert run("import", as_csv(records)) == (0, "60 new, 0 changed, 0 unchanged, 0 with a form here\n", "")
+    assert run("import", as_csv(records)) == (0, "0 new, 0 changed, 60 unchanged, 0 with a form here\n", "")
+    read.looks()
+    imported = read().get(records[7]["item_code"])
+    assert (imported.version, imported.is_online) == (1, False)
+    with pytest.raises(ItemNotOnline):
+        commands.prepare_filing(read(), Actor(subject="c", client="web"), Application(imported.code, {}))
+
+
+def test_a_changed_row_becomes_a_version(run, replica):
+    read, records = replica(), own_rows(3)
+    run("import", as_csv(records))
+    records[1] |= {"name": "改了名字的事项"}
+    assert run("import", as_csv(records))[1] == "0 new, 1 changed, 2 unchanged, 0 with a form here\n"
+    read.looks()
+    assert [read().get(row["item_code"]).version for row in records] == [1, 2, 1]
+    assert read().get(records[1]["item_code"]).name["zh-Hant"] == "改了名字的事項"
+
+
+def test_an_item_that_is_worked_out_stays(run, replica):
+    read = replica()
+    code = read().get("residence-permit").description["official_code"]
+    assert run("import", as_csv([own_rows(1)[0] | {"item_code": code}]))[1] == (
+        "0 new, 0 changed, 0 unchanged, 1 with a form here\n"
+    )
+    read.looks()
+    assert read().get("residence-permit").is_online
+    assert read().get(code) is read().get("residence-permit"), "links of the official list lead to the form"
+
+
+def test_a_list_never_takes_the_place_of_an_item_worked_out(run, publish, item):
+    assert run("import", as_csv([own_rows(1)[0] | {"item_code": "elderly-card"}]))[1].endswith("1 with a form here\n")
+    publish(closed(item))
+    code, _, errors = run("import", as_csv([own_rows(1)[0] | {"item_code": item["code"]}]))
+    assert code == 2
+    assert "list.csv:2: $.code: an item that is described in full here" in errors
+
+
+def test_a_form_takes_the_place_of_an_imported_signpost(run, replica, publish, item):
+    read, (official, same) = replica(), own_rows(2)
+    for _ in range(2):
+        same["name"] += "改"
+        run("import", as_csv([official, same]))
+    with pytest.raises(BrokenCatalogue, match="use version 3"):
+        publish(item | {"code": same["item_code"]})
+    publish(item | {"code": same["item_code"], "version": 3}, item | {"official_code": official["item_code"]})
+    read.looks()
+    assert read().get(same["item_code"]).is_online
+    assert read().get(official["item_code"]).code == item["code"]
+    assert official["item_code"] not in [each.code for each in read().all()], "people would find it twice"
+
+
+def test_a_release_changes_nothing_that_the_city_has_changed(cases_database, replica, publish, item, caplog):
+    replica()
+    shipped, other = item, item | {"code": f"{item['code']}-2", "result": result_of("other-card")}
+    with cases_database.transaction() as session:
+        publishing.seed(session, [shipped, other], NOW)
+    city = closed(shipped) | {"version": 2, "department": "market-regulation"}
+    publish(city)
+    with cases_database.transaction() as session:
+        done = publishing.seed(session, [each | {"version": 3, "promised_days": 1} for each in (shipped, other)], NOW)
+        assert (done.new, done.changed) == (0, 1)
+        catalogue = cache.load(session)
+    assert catalogue.get(item["code"]).description == city
+    assert catalogue.get(other["code"]).version == 3
+    assert f"{item['code']} has a new shipped version" in caplog.text
+
+
+def test_a_broken_row_imports_nothing(run, replica):
+    read, records = replica(), own_rows(5)
+    records[3] |= {"kind": "许可"}
+    code, printed, errors = run("import", as_csv(records))
+    assert (code, printed) == (2, "")
+    assert "list.csv:5: kind '许可'" in errors
+    assert "nothing was published: 1 faults" in errors
+    read.looks()
+    assert records[0]["item_code"] not in read()
+
+
+def test_a_department_has_one_name(run, replica):
+    """The name is the same with any place in front of it. The spelling of the list is kept."""
+    read, records = replica(), own_rows(2)
+    records[0] |= {"department": "区民政局"}
+    records[1] |= {"department": "广安市广安区民政局"}
+    assert run("import", as_csv(records))[0] == 0
+    read.looks()
+    items = [read().get(row["item_code"]) for row in records]
+    assert [item.department for item in items] == ["civil-affairs"] * 2
+    assert [item.description["department_name"]["en"] for item in items] == ["Civil Affairs Bureau"] * 2
+
+
+DISTRICT = 1_135
+"""How many items the official list of a real district has."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [50, long(DISTRICT)])
+def test_a_whole_districts_list_is_imported_and_again_without_doubles(run, replica, count):
+    read, records = replica(), own_rows(count - 3)
+    worked_out = [code for item in read().all() if (code := item.description.get("official_code"))]
+    records += [row | {"item_code": code} for row, code in zip(rows(3), worked_out, strict=False)]
+    own, known = len(records) - 3, len(read().all())
+    assert run("import", as_csv(records))[1] == f"{own:,} new, 0 changed, 0 unchanged, 3 with a form here\n"
+    assert run("import", as_csv(records))[1] == f"0 new, 0 changed, {own:,} unchanged, 3 with a form here\n"
+    read.looks()
+    assert len(read().all()) == known + own
+    for code in worked_out:
+        assert read().get(code).description["official_code"] == code
+
+
+@pytest.mark.long
+@pytest.mark.skipif(not REAL_LIST.is_file(), reason=f"{REAL_LIST} is not here")
+def test_the_real_districts_list(run):
+    first = run("import", str(REAL_LIST))
+    assert first[0] == 0, first
+    assert "3 with a form here" in first[1]
+    assert run("import", str(REAL_LIST))[1] == "0 new, 0 changed, 1,132 unchanged, 3 with a form here\n"
+
+
+def test_publishing_from_a_file(run, replica, item, tmp_path):
+    read, path = replica(), tmp_path / f"{item['code']}.yaml"
+    path.write_text(yaml.safe_dump(item, allow_unicode=True), encoding="utf-8")
+    assert run("publish", path)[:2] == (0, "1 new, 0 changed, 0 unchanged\n")
+    read.looks()
+    assert read().get(item["code"]).description == item
+    path.write_text(yaml.safe_dump(item | {"version": 2, "fee": "free"}), encoding="utf-8")
+    code, _, errors = run("publish", path)
+    assert code == 2
+    assert f"{item['code']}: $.fee" in errors
+
+
+def needing(item, code, gives, *proofs):
+    """Return a copy of the item with another code. The applicant needs one of the documents in `proofs`, and gets the
+    document `gives` as the result."""
+    document = copy.deepcopy(item["documents"][0]) | {"source": "platform", "proofs": list(proofs)}
+    return copy.deepcopy(item) | {"code": f"{item['code']}-{code}", "documents": [document], "result": result_of(gives)}
+
+
+@pytest.mark.slow
+def test_a_circle_is_not_published_whichever_part_comes_last(cases_database, publish, item):
+    one, two, three = (uuid.uuid4().hex for _ in range(3))
+    first = needing(item, "a", one, two, "no-such-paper") | {"papers": {"no-such-paper": {"name": item["name"]}}}
+    publish(first, needing(item, "b", two, three), needing(item, "c", three, one))
+    with pytest.raises(BrokenCatalogue, match=r"circular proof: .* → .* → .* → ") as refusal:
+        publish(needing(item, "a", one, two) | {"version": item["version"] + 1})
+    assert refusal.value.faults[0].item == first["code"]
+    with cases_database.transaction() as session:
+        assert cache.load(session).get(first["code"]).description == first
+
+
+def test_a_paper_that_others_ask_for_is_not_given_up(publish, item):
+    paper = uuid.uuid4().hex
+    publish(item | {"result": result_of(paper)}, needing(item, "b", "b-card", paper))
+    with pytest.raises(BrokenCatalogue, match=f"strange proof: .*{paper} → nobody gives it") as refusal:
+        publish(item | {"version": item["version"] + 1, "result": result_of("another")})
+    assert refusal.value.faults[0].item == f"{item['code']}-b"
+
+
+def test_a_release_that_breaks_what_is_published_leaves_it(cases_database, replica, publish, item, caplog):
+    replica()
+    one, two = (uuid.uuid4().hex for _ in range(2))
+    with cases_database.transaction() as session:
+        publishing.seed(session, [item | {"result": result_of(one)}], NOW)
+    publish(needing(item, "b", two, one))
+    release = needing(item, "b", one, two) | {"code": item["code"], "version": item["version"] + 1}
+    with cases_database.transaction() as session:
+        assert publishing.seed(session, [release], NOW).new == 0
+        assert cache.load(session).get(item["code"]).version == item["version"]
+    assert "circular proof" in caplog.text
+
+
+@pytest.mark.slow
+def test_checking_says_what_publishing_would(run, publish, item, tmp_path):
+    code, printed, _ = run("check")
+    assert (code, printed.endswith("items, no faults\n")) == (0, True)
+    assert run("check", "--shipped")[1] == f"{len(yaml_loader.shipped().all())} items, no faults\n"
+    broken = item | {"documents": [item["documents"][0] | {"proofs": ["no-such-paper"]}]}
+    path = tmp_path / f"{item['code']}.yaml"
+    path.write_text(yaml.safe_dump(broken, allow_unicode=True), encoding="utf-8")
+    for language, words in (("en", "strange proof"), ("zh-Hans", "奇葩证明"), ("zh-Hant", "沒有任何單位出具")):
+        code, _, errors = run("check", path, "--language", language)
+        assert code == 2
+        assert words in errors
+    assert run("publish", path)[0] == 2
+
+
+def test_granted_fields_keep_the_order_of_the_file(cases_database):
+    item = copy.deepcopy(yaml_loader.shipped().get("sole-trader").description) | {
+        "code": f"licence-{uuid.uuid4().hex[:8]}"
+    }
+    (field,) = item["result"]["granted"]["properties"].values()
+    # `jsonb` puts short keys first
+    names = ["licence_number", "scope", "credit_code", "area"]
+    item["result"]["granted"]["properties"] = dict.fromkeys(names, field)
+    with cases_database.transaction() as session:
+        store.add_versions(session, [(item, publishing.digest(item))], publishing.FILE, NOW)
+        version = item["code"], item["version"]
+        for loaded in (store.load_version(session, *version), *store.load_versions(session, [version])):
+            assert list(loaded["result"]["granted"]["properties"]) == names
+            assert loaded == item

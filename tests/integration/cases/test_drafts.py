@@ -1,0 +1,476 @@
+"""Drafts over a real PostgreSQL: they are kept sealed and as typed, continued on other devices, filed once, and deleted
+in the end."""
+
+import copy
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from functools import partial
+
+import pytest
+from sqlalchemy import text
+
+from chassis.crypto.encryption import Seal
+from chassis.db import scheduled_events
+from contracts.actors import Actor, Mandate
+from contracts.envelope import Envelope
+from contracts.errors import (
+    DraftChanged,
+    IdempotencyKeyReused,
+    InvalidInput,
+    ItemVersionOutdated,
+    NotFound,
+    NotPermitted,
+    TooManyDrafts,
+)
+from services.cases import commands, encryption
+from services.cases import store as cases_store
+from services.cases.application import Application
+from services.cases.catalogue import publishing
+from services.cases.catalogue.model import Catalogue, ServiceItem
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.drafts import commands as drafts
+from services.cases.drafts import device_handover, queries
+from services.cases.drafts.domain import KEPT, MOST_DRAFTS, REMINDED_BEFORE
+from services.cases.joint import commands as joint_commands
+from tests.support.cases.transactions import opened, transaction
+from tests.support.servers.processes import SLOW, wait_until
+
+CATALOGUE = shipped()
+ITEM = "elderly-card"
+EXAMPLE = CATALOGUE.get(ITEM).description["example"]
+OLD = CATALOGUE.get(ITEM).version
+NOW = datetime(2026, 3, 2, 9, 30, tzinfo=UTC)
+
+SEAL = Seal("A" * 43, encryption.DRAFTS)
+
+
+class Desk:
+    """A person who works on drafts. Its methods call the functions of `cases` in this person's name."""
+
+    def __init__(self, database, actor=None):
+        self.database = database
+        self.actor = actor or Actor(subject=str(uuid.uuid4()), client="web")
+        self.catalogue = CATALOGUE
+        self.now = NOW
+
+    def through(self, channel, **changes):
+        other = Desk(self.database, replace(self.actor, client=channel, channel=channel, **changes))
+        other.now = self.now
+        return other
+
+    def _do(self, function, *arguments):
+        with opened(self.database, actor=self.actor, now=self.now, catalogue=self.catalogue) as tx:
+            return function(tx, *arguments)
+
+    def save(self, draft, base=0, item=ITEM, is_strict=False, save=None, **changes):
+        with self.database.transaction() as session:
+            return drafts.save_draft(
+                transaction(session, self.actor, catalogue=self.catalogue, now=self.now),
+                draft,
+                item,
+                changes,
+                base,
+                is_strict=is_strict,
+                save=save,
+            )
+
+    def begin(self, item=ITEM, **changes):
+        return self.save(str(uuid.uuid4()), 0, item, **changes)["id"]
+
+    def get(self, draft):
+        return self._do(queries.get_draft, draft)["draft"]
+
+    def list(self, item=None):
+        return [each["id"] for each in self._do(queries.list_drafts, item)["items"]]
+
+    def renew(self, draft):
+        return self._do(drafts.renew_draft, draft)
+
+    def delete(self, draft):
+        return self._do(drafts.delete_draft, draft)
+
+    def file(self, draft):
+        return self._do(commands.submit_draft, draft)
+
+    def file_form(self, draft, form, version=None, **read):
+        filing = commands.prepare_filing(
+            self.catalogue, self.actor, Application(ITEM, form, draft, item_version=version)
+        )
+        return self._do(partial(commands.submit_case, **read), filing)
+
+    def offer(self, draft):
+        return self._do(device_handover.offer, draft)["token"]
+
+    def look(self, token):
+        return self._do(device_handover.look, token)
+
+    def take(self, token):
+        return self._do(device_handover.take, token)["draft"]
+
+
+@pytest.fixture
+def alice(cases_database):
+    return Desk(cases_database)
+
+
+@pytest.fixture
+def strangers(cases_database, alice):
+    """People who must not learn of Alice's drafts: a stranger, agents whose mandate is for something else, and
+    staff."""
+    bob = Actor(subject=str(uuid.uuid4()), client="web")
+    about_other = replace(alice.actor, act=bob.subject, mandate=Mandate(item="sole-trader"))
+    about_case = replace(alice.actor, act=bob.subject, mandate=Mandate(case="202603020000018"))
+    staff = replace(bob, roles=("officer", "clerk"), department="civil-affairs")
+    return [Desk(cases_database, actor) for actor in (bob, about_other, about_case, staff)]
+
+
+def test_a_draft_is_saved_as_typed_and_gone_on_with_on_another_channel(alice):
+    draft = alice.begin(full_name="李", id_number="not yet")
+    on_app = alice.through("app")
+    saved = on_app.save(draft, 1, None, telephone="0826-")
+    assert saved["form"] == {"full_name": "李", "id_number": "not yet", "telephone": "0826-"}
+    assert (alice.get(draft)["channel"], alice.get(draft)["revision"]) == ("app", 2)
+    assert alice.list() == [draft]
+    assert alice.list("sole-trader") == []
+
+
+def test_what_was_typed_cannot_be_read_in_the_database(alice, cases_database):
+    draft = alice.begin(full_name="李桂芳")
+    with cases_database.transaction() as session:
+        content = session.execute(text("SELECT content FROM drafts WHERE id = :id"), {"id": draft}).scalar_one()
+    assert "李桂芳".encode() not in bytes(content)
+    assert b"full_name" not in bytes(content)
+
+
+def test_nothing_of_it_is_there_for_strangers(alice, strangers):
+    draft = alice.begin(full_name="李")
+    for stranger in strangers:
+        assert stranger.list() == []
+        for act in (
+            lambda who: who.get(draft),
+            lambda who: who.save(draft, 1, None, full_name="x"),
+            lambda who: who.renew(draft),
+            lambda who: who.delete(draft),
+            lambda who: who.file(draft),
+            lambda who: who.offer(draft),
+        ):
+            with pytest.raises(NotFound):
+                act(stranger)
+    with pytest.raises(NotFound):
+        strangers[0].save(draft, 0, full_name="x")
+    assert alice.get(draft)["form"] == {"full_name": "李"}
+
+
+def test_a_program_has_no_drafts(cases_database):
+    program = Desk(cases_database, Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",)))
+    with pytest.raises(NotPermitted):
+        program.begin()
+
+
+def test_who_acts_for_the_person_is_seen(alice, cases_database):
+    draft = alice.begin(full_name="李")
+    alice.get(draft)
+    clerk = alice.through("hall", act="clerk-1")
+    agent = alice.through("web", act="bob", mandate=Mandate(item=ITEM))
+    for who in (clerk, clerk, agent):
+        assert who.get(draft)["form"] == {"full_name": "李"}
+    assert alice.through("web", act="eve", mandate=Mandate(item=ITEM)).renew(draft)["form"] == {"full_name": "李"}
+    with cases_database.transaction() as session:
+        rows = session.execute(text("SELECT body FROM outbox WHERE body LIKE :it"), {"it": f"%{alice.actor.subject}%"})
+        looks = [Envelope.from_json(body).data for (body,) in rows if '"data.viewed"' in body]
+    assert {(look.viewer, look.role, look.what, look.number) for look in looks} == {
+        ("clerk-1", "clerk", "draft", "-"),
+        ("bob", "agent", "draft", "-"),
+        ("eve", "agent", "draft", "-"),
+    }
+    assert len(looks) == 3
+
+
+def test_a_change_on_the_etag_is_all_or_nothing(alice):
+    draft = alice.begin(full_name="李")
+    alice.through("app").save(draft, 1, None, telephone="1")
+    with pytest.raises(DraftChanged) as refused:
+        alice.save(draft, 1, None, is_strict=True, address="North Street")
+    assert refused.value.args == (draft, 2)
+    assert alice.save(draft, 2, None, is_strict=True, address="North Street")["revision"] == 3
+    # a caller that names no revision overwrites the field, and nothing is merged
+    saved = alice.save(draft, None, None, address="South Street")
+    assert (saved["revision"], saved["conflicts"], saved["form"]["address"]) == (4, [], "South Street")
+
+
+def test_nobody_has_a_conflict_with_what_they_saved_before(alice):
+    draft = alice.begin(full_name="right")
+    alice.save(draft, 1, None, save="page.1", full_name="wrong")  # nobody gets this answer
+    saved = alice.save(draft, 1, None, save="page.2", full_name="right")
+    assert (saved["form"]["full_name"], saved["conflicts"]) == ("right", [])
+    assert alice.save(draft, 1, None, save="page.1", full_name="wrong")["form"]["full_name"] == "right"
+    assert alice.save(draft, 1, None, is_strict=True, save="page.3", full_name="Li")["revision"] == 4
+    with pytest.raises(DraftChanged):
+        alice.save(draft, 1, None, is_strict=True, save="other.1", full_name="Wang")
+    for odd in ("", "a b", "page.x", 5):
+        with pytest.raises(InvalidInput):
+            alice.save(draft, 4, None, save=odd, full_name="Wang")
+
+
+def test_an_older_form_does_not_replace_a_newer_draft(alice):
+    draft = alice.begin(**EXAMPLE)
+    counter = alice.through("hall", act="clerk-1")
+    alice.save(draft, 1, None, address="North Street")
+    with pytest.raises(DraftChanged):
+        counter.file_form(draft, EXAMPLE, revision=1)
+    assert alice.get(draft)["form"]["address"] == "North Street"
+    filed = counter.file_form(draft, EXAMPLE, revision=2)
+    assert counter.file_form(draft, EXAMPLE, revision=2)["number"] == filed["number"]
+
+
+def test_two_at_once_lose_nothing(alice):
+    draft = alice.begin(full_name="李")
+    fields = ["telephone", "address", "postal_code", "emergency_contact"]
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda name: alice.save(draft, 1, None, **{name: name}), fields))
+    assert alice.get(draft)["form"] == {"full_name": "李", **{name: name for name in fields}}
+
+
+def test_limits(alice):
+    kept = [alice.begin() for _ in range(MOST_DRAFTS)]
+    with pytest.raises(TooManyDrafts):
+        alice.begin()
+    alice.delete(kept[0])
+    draft = alice.begin()
+    for wrong in ({"odd": "x"}, {"full_name": "x" * 70_000}, {"full_name": "\0"}, {"full_name": [[[[[[[[["x"]]]]]]]]]}):
+        with pytest.raises(InvalidInput):
+            alice.save(draft, 0, None, **wrong)
+    assert alice.get(draft)["form"] == {}
+    for unknown in ("no-uuid", str(uuid.uuid4())):
+        with pytest.raises(NotFound):
+            alice.get(unknown)
+
+
+def test_filing_turns_it_into_the_case_once(alice):
+    draft = alice.begin(**EXAMPLE)
+    # the documents are on the table at the counter, so no files are needed
+    counter = alice.through("hall", act="clerk-1")
+    with ThreadPoolExecutor(3) as pool:
+        numbers = {case["number"] for case in pool.map(lambda _: counter.file(draft), range(3))}
+    assert len(numbers) == 1
+    assert alice.list() == []
+    assert alice.file_form(draft, EXAMPLE)["number"] in numbers
+    with pytest.raises(IdempotencyKeyReused):
+        alice.file_form(draft, EXAMPLE | {"full_name": "李明"})
+    with pytest.raises(NotFound):
+        alice.save(draft, 0, full_name="what comes in late")
+    assert alice.list() == []
+
+
+def test_the_same_filed_over_two_ways_at_once_is_filed_once(alice):
+    """One call names the draft, and the other has its form and its id as the key. The second call waits, and finds the
+    case that was filed."""
+    draft = alice.begin(**EXAMPLE)
+    at_counter = alice.through("hall", act="clerk-1")
+    waiting = text("SELECT count(*) FROM pg_locks WHERE locktype IN ('transactionid', 'tuple') AND NOT granted")
+
+    def is_waiting():
+        return alice._do(lambda tx: tx.session.execute(waiting).scalar_one())
+
+    with ThreadPoolExecutor(1) as other:
+        with alice.database.transaction() as session:
+            drafts.lock_draft(transaction(session, at_counter.actor), draft)
+            second = other.submit(at_counter.file_form, draft, EXAMPLE)
+            wait_until("the other waits", is_waiting)
+            filed = commands.submit_draft(
+                transaction(session, at_counter.actor, catalogue=alice.catalogue, now=alice.now), draft
+            )
+        assert second.result()["number"] == filed["number"]
+
+
+@pytest.mark.parametrize("is_there", [True, False])
+def test_a_draft_that_is_begun_or_saved_while_its_form_is_filed_does_not_stay(alice, is_there):
+    draft = alice.begin() if is_there else str(uuid.uuid4())
+    waiting = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
+    with ThreadPoolExecutor(1) as other:
+        with alice.database.transaction() as session:
+            tx = transaction(session, alice.actor, catalogue=alice.catalogue, now=alice.now)
+            drafts.save_draft(tx, draft, ITEM, {"full_name": "李"}, 0)
+            filed = other.submit(alice.file_form, draft, EXAMPLE)
+            wait_until("the filing waits", lambda: alice._do(lambda tx: tx.session.execute(waiting).scalar_one()))
+        assert filed.result(SLOW)["status"] == "submitted"
+    assert alice.list() == []
+
+
+def test_a_draft_that_is_not_right_stays_one(alice):
+    draft = alice.begin(full_name="李")
+    with pytest.raises(InvalidInput):
+        alice.file(draft)
+    assert alice.list() == [draft]
+
+
+def test_a_draft_says_what_is_wrong_and_files_only_what_is_asked(alice):
+    draft = alice.begin(**{**EXAMPLE, "delivery": "hall", "telephone": "no number"})
+    faults = alice._do(queries.get_draft, draft)["faults"]
+    # the postal code is no fault, because the form does not ask for it with these answers
+    assert [each["pointer"] for each in faults] == ["/form/telephone"]
+    alice.save(draft, 1, telephone=EXAMPLE["telephone"])
+    assert alice._do(queries.get_draft, draft)["faults"] == []
+    number = alice.through("hall", act="clerk-1").file(draft)["number"]
+    assert "postal_code" not in alice._do(lambda tx: cases_store.load_form(tx.session, number))
+
+
+@pytest.mark.parametrize(("since", "starts"), [("2025-12-24", ["2026-06-24"]), ("2025-01-05", []), ("", [])])
+def test_a_draft_says_that_its_answers_come_too_early(alice, since, starts):
+    draft = alice.begin("residence-permit", lived_here_since=since)
+    assert [each["starts"] for each in alice._do(queries.get_draft, draft)["hindrances"]] == starts
+
+
+def test_what_was_changed_after_it_was_checked_is_not_filed(alice):
+    draft = alice.begin(**EXAMPLE)
+    alice.save(draft, 1, emergency_contact="李明华")
+    with pytest.raises(DraftChanged):
+        alice._do(lambda tx: commands.submit_draft(tx, draft, revision=1, is_whole=False))
+    assert alice._do(lambda tx: commands.submit_draft(tx, draft, revision=2, is_whole=False))["number"]
+
+
+def test_a_draft_that_was_filed_says_as_which_case(alice, strangers):
+    draft = alice.begin(**EXAMPLE)
+    number = alice._do(lambda tx: commands.submit_draft(tx, draft, is_whole=False))["number"]
+    for reader in (alice, *strangers):
+        with pytest.raises(NotFound) as refusal:
+            reader.get(draft)
+        assert refusal.value.args == ("draft", draft, *(("case", number) if reader is alice else ()))
+
+
+def test_originals_are_seen_at_a_counter_only(alice):
+    draft = alice.begin(**EXAMPLE)
+    card = next(each["code"] for each in CATALOGUE.get(ITEM).description["documents"] if each["source"] == "applicant")
+    for desk, seen in ((alice, card), (alice.through("hall", act="clerk-1"), "nothing")):
+        with pytest.raises(InvalidInput):
+            desk._do(lambda tx, seen=seen: commands.submit_draft(tx, draft, seen=[seen]))
+    clerk = alice.through("hall", act="clerk-1")
+    number = clerk._do(lambda tx: commands.submit_draft(tx, draft, seen=[card]))["number"]
+    assert alice._do(lambda tx: cases_store.list_seen(tx.session, number)) == {card}
+
+
+def newer_catalogue(cases_database):
+    """Return a catalogue with a higher version of the item. Its form has one field less, and one field has other
+    choices."""
+    changed = copy.deepcopy(CATALOGUE.get(ITEM).description)
+    changed["version"] += 1
+    form = changed["form"]
+    del form["properties"]["telephone"]
+    form["properties"]["delivery"] = {**form["properties"]["delivery"], "enum": ["hall"]}
+    return Catalogue([*(each for each in CATALOGUE.all() if each.code != ITEM), ServiceItem(changed)], 99)
+
+
+@pytest.mark.bad_input("the form of an older version")
+def test_a_form_of_an_older_version_is_not_filed_but_carried_over(alice, cases_database):
+    with cases_database.transaction() as session:
+        publishing.seed(session, [each.description for each in CATALOGUE.all()], NOW)
+    draft = alice.begin(**EXAMPLE)
+    alice.catalogue = newer_catalogue(cases_database)
+    shown = alice.get(draft)
+    assert (shown["is_outdated"], shown["item_version"], shown["newer"]["version"]) == (True, OLD, OLD + 1)
+    assert set(shown["newer"]["left_over"]) == {"telephone", "delivery"}
+    for file in (alice.file, lambda each: alice.file_form(each, EXAMPLE, OLD)):
+        with pytest.raises(ItemVersionOutdated) as refused:
+            file(draft)
+        assert refused.value.args == (ITEM, OLD + 1)
+    assert alice.get(draft)["form"] == EXAMPLE
+    renewed = alice.renew(draft)
+    assert renewed["left_over"] == {"telephone": EXAMPLE["telephone"], "delivery": "post"}
+    assert (renewed["newer"], renewed["item_version"]) == (None, OLD + 1)
+    assert alice.renew(draft)["revision"] == renewed["revision"]
+
+
+def reworded(item, version):
+    """The item with a better name, title and hint, and this version."""
+    said = copy.deepcopy(item.description) | {"version": version}
+    said["name"]["en"] = "Better words"
+    said["form"]["properties"]["telephone"] |= {"x-title": said["name"], "x-hint": said["name"]}
+    return ServiceItem(said)
+
+
+@pytest.mark.parametrize(
+    ("code", "submit"), [(ITEM, commands.submit_draft), ("birth", joint_commands.submit_joint_draft)]
+)
+def test_other_words_leave_a_draft_as_it_is_and_it_is_filed_as_it_was_asked(alice, cases_database, code, submit):
+    with cases_database.transaction() as session:
+        publishing.seed(session, [each.description for each in CATALOGUE.all()], NOW)
+    item = CATALOGUE.get(code)
+    draft = alice.begin(code, **item.description["example"])
+    others = [each for each in CATALOGUE.all() if each.code != code]
+    alice.catalogue = Catalogue([*others, reworded(item, item.version + 2)], 99)
+    shown = alice.get(draft)
+    assert (shown["is_outdated"], shown["item_version"], shown["newer"]) == (False, item.version, None)
+    assert alice._do(lambda tx: submit(tx, draft, is_whole=False))["item_version"] == item.version
+
+
+def test_a_form_without_a_draft_is_filed_as_it_was_asked_too(alice, cases_database):
+    with cases_database.transaction() as session:
+        publishing.seed(session, [each.description for each in CATALOGUE.all()], NOW)
+    others = [each for each in CATALOGUE.all() if each.code != ITEM]
+    alice.catalogue = Catalogue([*others, reworded(CATALOGUE.get(ITEM), OLD + 2)], 99)
+    with opened(cases_database, catalogue=alice.catalogue) as tx:
+        begun = tx.open_item(ITEM, OLD)
+        assert [tx.open_item(ITEM, version) for version in (None, OLD + 1, OLD + 3, 10**30)] == [None] * 4
+    asked = Application(ITEM, EXAMPLE, item_version=OLD)
+    filing = commands.prepare_filing(alice.catalogue, alice.actor, asked, begun=begun)
+    assert alice._do(commands.submit_case, filing)["item_version"] == OLD
+
+
+@pytest.fixture
+def run_due(cases_database):
+    def run(now):
+        handler = lambda session, due: drafts.look_after(transaction(session, now=now), due)  # noqa: E731
+        scheduled_events.run_due(cases_database, "cases", drafts.LOOK_AFTER, handler, now)
+
+    return run
+
+
+def told(database, person):
+    with database.transaction() as session:
+        rows = session.execute(
+            text("SELECT body FROM outbox WHERE body LIKE :it ORDER BY id"), {"it": f"%{person.actor.subject}%"}
+        )
+        return [Envelope.from_json(body).type for (body,) in rows]
+
+
+@pytest.mark.slow
+def test_it_is_reminded_of_once_and_then_deleted(alice, run_due, cases_database):
+    kept, given_up = alice.begin(full_name="李"), alice.begin(full_name="张")
+    alice.now = NOW + timedelta(days=10)
+    alice.save(kept, 1, None, telephone="1")
+    reminder = NOW + KEPT - REMINDED_BEFORE
+    run_due(reminder - timedelta(seconds=1))
+    assert told(cases_database, alice) == []
+    for seconds in (0, 1, 60):
+        run_due(reminder + timedelta(seconds=seconds))
+    assert told(cases_database, alice) == ["draft.expiring"]
+    run_due(NOW + KEPT)
+    run_due(NOW + KEPT + timedelta(seconds=1))
+    assert told(cases_database, alice) == ["draft.expiring", "draft.expired"]
+    assert alice.list() == [kept]
+    with pytest.raises(NotFound):
+        alice.get(given_up)
+
+
+def test_a_qr_code_leads_the_same_person_there_once(alice, strangers):
+    draft = alice.begin(full_name="李")
+    first, token = alice.offer(draft), alice.offer(draft)
+    for stranger in strangers:
+        for use in (stranger.look, stranger.take):
+            with pytest.raises(NotFound):
+                use(token)
+    phone = alice.through("app")
+    assert phone.look(token) == {"item": ITEM}
+    assert phone.take(token) == draft
+    for used in (first, token, "", "x" * 10_000):
+        with pytest.raises(NotFound):
+            phone.take(used)
+
+
+def test_a_qr_code_is_good_for_ten_minutes(alice):
+    token = alice.offer(alice.begin())
+    alice.now += device_handover.GOOD_FOR
+    with pytest.raises(NotFound):
+        alice.take(token)

@@ -1,0 +1,306 @@
+"""The progress of a case without signing in: who sees what, and that nobody can guess codes or lock others out."""
+
+import secrets
+import uuid
+from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.util import readable_codes, request_context
+from contracts import typed
+from contracts.actors import Actor
+from contracts.errors import NotFound, NotPermitted, TooManyAttempts
+from services.cases import commands
+from services.cases.application import Application
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.progress import commands as progress_commands
+from services.cases.progress import encounters, queries
+from services.cases.progress.codes import LINK_DAYS, PROGRESS_ADDRESS, PROGRESS_CASE, Opened, ProgressKeys
+from tests.support.cases.transactions import transaction
+from tests.support.checks.sql_counter import counting
+
+CATALOGUE = shipped()
+NOW = datetime(2100, 3, 2, 1, 30, tzinfo=UTC)
+KEYS = ProgressKeys("A" * 43)
+OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
+WRONG = "2222-2222-2222"
+
+
+@contextmanager
+def calling_from(address):
+    token = request_context.address.set(address)
+    yield
+    request_context.address.reset(token)
+
+
+@pytest.fixture(autouse=True)
+def address():
+    """Let each test call from another network. The limits for wrong codes count by address, so tests would otherwise
+    lock each other out."""
+    with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
+        yield
+
+
+class Progress:
+    def __init__(self, database):
+        self.database = database
+        self.now = NOW
+        self.citizen = Actor(subject=str(uuid.uuid4()), client="web")
+        form = CATALOGUE.get("elderly-card").description["example"]
+        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
+        with database.transaction() as session:
+            self.case = commands.submit_case(transaction(session, now=NOW), filing)
+        self.number = self.case["number"]
+
+    def code(self, actor=None):
+        with self.database.transaction() as session:
+            return queries.code_for(transaction(session, actor or self.citizen), KEYS, self.case)
+
+    def look(self, code, number=None, keys=KEYS):
+        """Look up the progress of a case by its code, as the entrypoint does. A wrong code counts as a try, although
+        this raises an error."""
+        with self.database.transaction() as session:
+            found = queries.look_up(
+                transaction(session, now=self.now), keys, self.number if number is None else number, code
+            )
+        if isinstance(found, Exception):
+            raise found
+        return found
+
+    def refused(self, code, number=None):
+        with pytest.raises((NotFound, TooManyAttempts)) as refusal:
+            self.look(code, number)
+        return refusal.value
+
+    def renew(self, actor=None):
+        with self.database.transaction() as session:
+            return progress_commands.renew_code(transaction(session, actor or self.citizen), KEYS, self.number)
+
+    def withdraw(self, actor=None):
+        with self.database.transaction() as session:
+            progress_commands.withdraw_code(transaction(session, actor or self.citizen), self.number)
+
+    def act(self, actor, action, **asked):
+        with self.database.transaction() as session:
+            commands.act_on_case(transaction(session, actor, self.now), self.number, action, **asked)
+
+
+@pytest.fixture
+def progress(cases_database):
+    return Progress(cases_database)
+
+
+def test_number_and_code_show_states_and_days_and_nothing_of_the_person(progress):
+    missing = [{"document": "id-photo"}, {"text": "the telephone of Mrs Zhang, 13800000000"}]
+    known = [each["code"] for each in CATALOGUE.get("elderly-card").description["documents"]]
+    missing[0]["document"] = known[0]
+    progress.act(OFFICER, "claim")
+    progress.act(OFFICER, "request_correction", note="Zhang San, call me", details={"missing": missing})
+    shown = progress.look(progress.code())
+    assert shown["status"] == "correction_requested"
+    assert shown["awaited"] == "applicant"
+    assert shown["answer_by"] is not None
+    assert len(shown["missing"]) == 1, "what staff wrote in their own words is shown only on the case's own page"
+    assert [entry["event"] for entry in shown["history"]] == ["case.submitted", "case.correction-requested"]
+    said = str(shown)
+    for private in (progress.citizen.subject, "dan", "Zhang", "13800000000", "full_name", "officer"):
+        assert private not in said
+
+
+def test_the_code_may_be_typed_as_people_type(progress):
+    code = progress.code()
+    assert len(typed.code(code)) == 10
+    assert set(typed.code(code)) <= set(readable_codes.ALPHABET), (
+        "the alphabet leaves out characters that are easily mistaken, such as 0 and o"
+    )
+    copied = f"申请编号 {progress.number}，查询码 {code}。"
+    spellings = (code.upper(), code.replace("-", " "), code.replace("-", "—"), f"  {typed.code(code)}\u200b", copied)
+    for spelling in spellings:
+        for number in (progress.number, ""):
+            assert progress.look(spelling, number)["number"] == progress.number
+
+
+def test_a_code_of_a_former_release_opens_its_case_with_the_number():
+    """People still have receipts with codes of former releases."""
+    number, codes = "202612220000000030", ("tqnz-n56b-pdk8", "3t4y-r9e3-njzu")
+    assert [KEYS.is_right(number, renewals, code) for renewals, code in enumerate(codes)] == [True, True]
+    assert not KEYS.is_right(number, 1, codes[0])
+    assert KEYS.open_code(codes[0]) == [], "without its number, the code opens no case"
+
+
+def test_a_case_has_a_new_code_each_time_however_often(progress):
+    codes = [progress.code(), *(progress.renew() for _ in range(30))]
+    assert len(set(codes)) == len(codes)
+    assert [progress.refused(code).args for code in codes[:3]] == [("progress",)] * 3
+    assert progress.look(codes[-1])["number"] == progress.number
+
+
+def test_no_number_of_new_codes_keeps_mails_from_being_written():
+    """The links in many people's mails are made in one batch, which must not fail."""
+    now, number = datetime(2026, 12, 22, tzinfo=UTC), "202612220000000030"
+    assert KEYS.open_link(KEYS.link_to(number, 2**31 - 1, now), now) == Opened(number, 2**31 - 1)
+
+
+def link_of(progress, status="accepted"):
+    with progress.database.transaction() as session:
+        tx = transaction(session, progress.citizen, progress.now)
+        return queries.with_codes(tx, KEYS, {progress.number: {"status": status}})[progress.number]["progress_link"]
+
+
+def follow(progress, link):
+    with progress.database.transaction() as session:
+        return queries.follow_link(transaction(session, now=progress.now), KEYS, link)
+
+
+@pytest.mark.attack("the link of an email that was passed on is used for more than to see the status of the case")
+def test_the_link_of_a_mail_shows_what_the_code_shows_and_opens_nothing_else(progress):
+    link = link_of(progress)
+    assert follow(progress, link) == progress.look(progress.code())
+    for number in (progress.number, ""):
+        progress.refused(link, number)
+        with progress.database.transaction() as session:
+            rating = encounters.look_up_encounters(transaction(session, now=progress.now), KEYS, number, link)
+        assert isinstance(rating, NotFound), "a link that somebody has passed on allows no rating"
+    assert isinstance(follow(progress, progress.code()), NotFound)
+    assert isinstance(follow(progress, link[:-2]), NotFound)
+
+
+@pytest.mark.attack("the link of an email that was passed on is used for more than to see the status of the case")
+def test_a_link_ends_with_its_time_and_with_the_code(progress):
+    link = link_of(progress)
+    progress.renew()
+    assert isinstance(follow(progress, link), NotFound)
+    newer = link_of(progress)
+    progress.now += timedelta(days=LINK_DAYS)
+    assert follow(progress, newer)["number"] == progress.number
+    progress.now += timedelta(days=1)
+    assert isinstance(follow(progress, newer), NotFound)
+    newest = link_of(progress)
+    progress.withdraw()
+    assert isinstance(follow(progress, newest), NotFound)
+    assert link_of(progress) is None
+
+
+def test_only_the_applicant_and_the_counter_are_told_the_code(progress):
+    at_counter = Actor(subject=progress.citizen.subject, client="hall", channel="hall", act="carol")
+    assert progress.code() == progress.code(at_counter) is not None
+    for other in (
+        OFFICER,
+        Actor(subject="bob", client="web"),
+        Actor(subject=progress.citizen.subject, client="web", act="agent"),
+        Actor(subject=progress.citizen.subject, client="rp-test"),
+    ):
+        assert progress.code(other) is None
+        for act, word in ((progress.renew, "renew_progress_code"), (progress.withdraw, "withdraw_progress_code")):
+            with pytest.raises((NotFound, NotPermitted)) as refused:
+                act(other)
+            assert refused.type is NotFound or refused.value.args == (word,)
+
+
+@pytest.mark.attack("somebody finds out which case numbers exist")
+def test_a_wrong_number_a_wrong_code_and_a_withdrawn_one_are_one_refusal_after_the_same_work(progress, cases_database):
+    code = progress.code()
+    refusals, work = [], []
+    with counting(cases_database) as statements:
+        for number, wrong in (("202603029999999999", code), ("x", code), (progress.number, WRONG), (None, None)):
+            if number is None:
+                progress.withdraw()
+            statements.clear()
+            refusals.append(progress.refused(wrong or code, number))
+            work.append(list(statements))
+    assert {(type(each), each.args) for each in refusals} == {(NotFound, ("progress",))}
+    assert all(each == work[0] for each in work)
+
+
+def test_a_new_code_ends_the_one_before_and_a_withdrawn_one_never_comes_back(progress):
+    first = progress.code()
+    second = progress.renew()
+    assert progress.refused(first).args == ("progress",)
+    assert progress.look(second)
+    progress.withdraw()
+    assert progress.code() is None
+    third = progress.renew()
+    assert len({first, second, third}) == 3
+    assert progress.look(third)
+
+
+def test_a_code_under_the_former_key_is_good_as_long_as_that_is_set(progress):
+    code = progress.code()
+    assert progress.look(code, keys=ProgressKeys("B" * 43, "A" * 43))
+    with pytest.raises(NotFound):
+        progress.look(code, keys=ProgressKeys("B" * 43))
+
+
+@pytest.mark.attack("the applicant is locked out by guessing")
+def test_guesses_for_one_case_from_everywhere_are_refused_and_its_applicant_is_let_in(progress):
+    for guess in range(PROGRESS_CASE.burst):
+        with calling_from(f"198.51.100.{guess}"):
+            assert isinstance(progress.refused(WRONG), NotFound)
+    with calling_from("198.51.100.200"):
+        assert progress.refused(WRONG).args == (PROGRESS_CASE.seconds,)
+    assert progress.look(progress.code())["number"] == progress.number
+    progress.now += PROGRESS_CASE.refill
+    assert isinstance(progress.refused(WRONG), NotFound)
+
+
+@pytest.mark.attack("codes are guessed without the number of a case")
+def test_one_address_guesses_codes_without_a_number_no_more_often(progress):
+    for _ in range(PROGRESS_ADDRESS.burst):
+        assert isinstance(progress.refused("22222-22222", ""), NotFound)
+    assert progress.refused(progress.code(), "").args == (PROGRESS_ADDRESS.seconds,)
+
+
+@pytest.mark.attack("the progress code of a case is guessed from one address")
+def test_one_address_guesses_so_often_for_whatever_cases_and_right_ones_do_not_count(progress):
+    code = progress.code()
+    for _ in range(PROGRESS_ADDRESS.burst - 1):
+        progress.refused(WRONG, number=str(secrets.randbelow(10**17)))
+    for _ in range(3):
+        progress.look(code)
+    progress.refused(WRONG)
+    assert progress.refused(code).args == (PROGRESS_ADDRESS.seconds,), "codes from this address are no longer looked up"
+    with calling_from("203.0.113.9"):
+        assert progress.look(code)
+    progress.now += timedelta(minutes=2)
+    assert progress.look(code)
+
+
+def test_nothing_that_can_be_read_is_kept_of_codes(progress, cases_database):
+    code = progress.renew()
+    progress.refused(WRONG)
+    with cases_database.transaction() as session:
+        kept = [*session.execute(text("SELECT * FROM progress_access")), *session.execute(text("TABLE rate_limits"))]
+    assert kept
+    assert typed.code(code) not in str(kept).replace("-", "")
+    assert progress.number not in str([row for row in kept if len(row) == 3 and row[0].startswith("progress-")])
+
+
+def test_a_mail_gets_the_code_of_a_closed_case_only(cases_database):
+    progress = Progress(cases_database)
+
+    def code(status):
+        with cases_database.transaction() as session:
+            tx = transaction(session, progress.citizen)
+            return queries.with_codes(tx, KEYS, {progress.number: {"status": status}})[progress.number]
+
+    assert code("accepted").keys() == {"status", "progress_link"}
+    assert code("closed")["progress_code"] == progress.code()
+    progress.renew()
+    assert code("closed")["progress_code"] == progress.code()
+    progress.withdraw()
+    assert code("closed")["progress_code"] is None
+
+
+def test_the_code_shows_encounters_without_personal_data(cases_database):
+    progress = Progress(cases_database)
+    with cases_database.transaction() as session:
+        shown = encounters.look_up_encounters(transaction(session, now=NOW), KEYS, progress.number, progress.code())
+        own = encounters.get_encounters(transaction(session, progress.citizen), progress.number)
+        wrong = encounters.look_up_encounters(transaction(session, now=NOW), KEYS, progress.number, WRONG)
+        with pytest.raises(NotFound):
+            encounters.get_encounters(transaction(session, Actor("bob", "web")), progress.number)
+    assert isinstance(wrong, NotFound)
+    assert [(each["sequence"], each["event"]) for each in shown["encounters"]] == [(1, "case.submitted")]
+    assert shown | {"is_by_code": False} == own

@@ -1,0 +1,143 @@
+"""Databases are migrated while others use them, by several processes at once, and by releases of different age."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
+from typing import Any
+
+import psycopg2
+import pytest
+
+from chassis import migrate as migrating
+from chassis import tables
+from chassis.migrate import migrate
+from contracts.topology import SERVICES
+from onehall.local.platform import Platform
+from tests.schema_snapshots import read_out
+from tests.support.servers.old_schemas import empty_database
+from tests.variants import long
+
+Empty = Callable[[str], str]
+
+
+@pytest.fixture
+def empty(servers: Platform, monkeypatch: pytest.MonkeyPatch) -> Iterator[Empty]:
+    """Makes a new, empty database, which the migrations of a service then use. Returns its URL."""
+
+    def make(service: str) -> str:
+        url = made.enter_context(empty_database(servers))
+        monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", url)
+        return url
+
+    with ExitStack() as made:
+        yield make
+
+
+def ask(url: str, statement: str) -> Any:
+    with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
+        cursor.execute(statement)
+        return cursor.fetchall() if cursor.description else None
+
+
+@pytest.mark.slow
+def test_two_at_once_take_turns_and_every_index_is_good(empty: Empty) -> None:
+    url = empty("cases")
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(migrate, ["cases", "cases"]))
+    counted = "SELECT count(*) FILTER (WHERE indisvalid) > 0, count(*) FILTER (WHERE NOT indisvalid) FROM pg_index"
+    assert ask(url, counted) == [(True, 0)]
+    assert ask(url, "SELECT to_regclass('cases_filtered') IS NOT NULL") == [(True,)]
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_a_new_database_gets_at_once_what_the_migrations_lead_to(
+    service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    former, new = empty(service), empty(service)
+    migrating.create(service)
+    monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", former)
+    migrating.upgrade(service)
+    assert read_out(new) == read_out(former), "run `python -m tests.schema_snapshots`"
+
+
+def test_a_database_whose_first_migration_was_interrupted_is_created(empty: Empty) -> None:
+    url = empty("notify")
+    ask(url, "CREATE TABLE alembic_version (version_num varchar(32) PRIMARY KEY)")
+    migrate("notify")
+    assert ask(url, "SELECT count(*) FROM deliveries") == [(0,)]
+
+
+def test_the_tables_are_in_the_schema_that_the_role_has_chosen(empty: Empty) -> None:
+    url = empty("rating")
+    ask(url, "CREATE SCHEMA city; ALTER ROLE CURRENT_USER SET search_path = city")
+    migrate("rating")
+    assert ask(url, "SELECT DISTINCT schemaname FROM pg_tables WHERE schemaname IN ('public', 'city')") == [("city",)]
+
+
+class Killed(Exception):
+    """The process that migrates has ended in the middle of a migration."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("service", [name if name == "notify" else long(name) for name in SERVICES])
+def test_a_migration_goes_on_wherever_it_was_interrupted(
+    service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The statements before an index is built are already committed then, and run again at the next try. Each index is
+    interrupted twice: before it is built, and when it is there."""
+    build, steps = tables.build_index, set()
+
+    def build_or_die(op: tables.Operations, name: str, definition: str) -> None:
+        for step in ("before", "after"):
+            if (name, step) not in steps:
+                steps.add((name, step))
+                raise Killed
+            if step == "before":
+                build(op, name, definition)
+
+    empty(service)
+    migrate(service)
+    whole = schema(service)
+    empty(service)
+    monkeypatch.setattr(migrating, "create", lambda service: None)
+    monkeypatch.setattr(tables, "build_index", build_or_die)
+    tries = 0
+    while True:
+        tries += 1
+        try:
+            migrate(service)
+            break
+        except Killed:
+            assert tries <= len(steps)
+    assert tries > 1
+    assert schema(service) == whole
+
+
+COLUMNS = """
+SELECT table_name, column_name, data_type, is_nullable, column_default FROM information_schema.columns
+WHERE table_schema = 'public' ORDER BY 1, 2
+"""
+CONSTRAINTS = """
+SELECT conrelid::regclass::text, conname, pg_get_constraintdef(oid) FROM pg_constraint
+WHERE connamespace = 'public'::regnamespace ORDER BY 1, 2
+"""
+INDEXES = "SELECT indexname, indexdef FROM pg_indexes WHERE schemaname = 'public' ORDER BY 1"
+
+
+def schema(service: str) -> list[Any]:
+    return [ask(migrating.database_url(service), part) for part in (COLUMNS, CONSTRAINTS, INDEXES)]
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_a_database_of_a_later_release_stays_as_it_is(
+    service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    url = empty(service)
+    migrate(service)
+    ask(url, "UPDATE alembic_version SET version_num = '9999'")
+    monkeypatch.setattr("sys.argv", ["chassis.migrate", service])
+    migrating.main()
+    assert ask(url, "SELECT version_num FROM alembic_version") == [("9999",)]
+    assert f"{service}: of a later release" in capsys.readouterr().out

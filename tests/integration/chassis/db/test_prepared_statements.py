@@ -1,0 +1,143 @@
+"""Statements that are planned once, on a pool of one connection."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from unittest.mock import Mock
+
+import pytest
+from sqlalchemy import Integer, bindparam, literal_column, select, text
+from sqlalchemy.exc import DataError, NotSupportedError
+
+from chassis.db import prepared_statements
+from chassis.db.database import Database
+from chassis.db.pipelining import LightCursor
+from chassis.db.prepared_statements import Prepared, Together
+from contracts.errors import ServiceUnavailable
+from onehall.local.platform import Platform
+from tests.support.checks.sql_counter import counting
+
+WORDS = Prepared("two_words", "SELECT CAST(:first AS text) || :second || CAST(:first AS text) AS words")
+
+
+def say(database: Database) -> None:
+    with database.transaction() as session:
+        WORDS.execute(session, {"first": "a", "second": "b"})
+
+
+@pytest.fixture
+def database(servers: Platform) -> Iterator[Database]:
+    database = Database(servers.environment["ONEHALL_RATING_DATABASE_URL"], 1)
+    yield database
+    database.dispose()
+
+
+def test_a_statement_is_prepared_once_for_each_connection(database: Database) -> None:
+    with counting(database) as statements:
+        for second in ("b", "'; --", "%s :first"):
+            with database.transaction() as session:
+                found = WORDS.execute(session, {"first": "a", "second": second, "other": 1}).scalar_one()
+            assert found == f"a{second}a"
+    assert [each.split()[0] for each in (*statements.once, *statements)] == ["SELECT", "PREPARE", *["EXECUTE"] * 3]
+    database.dispose()
+    with counting(database) as statements, database.transaction() as session:
+        WORDS.execute(session, {"first": "a", "second": "b"})
+    assert len(statements.once) == 2, "the new connection has no prepared statements"
+
+
+def test_behind_a_pooler_nothing_is_prepared(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(prepared_statements, "is_direct", lambda _: False)
+    with counting(database) as statements, database.transaction() as session:
+        assert WORDS.execute(session, {"first": "a", "second": "'%s"}).scalar_one() == "a'%sa"
+    assert [each.split()[0] for each in statements] == ["SELECT"]
+
+
+def test_a_transaction_that_fails_takes_no_prepared_statement_with_it(database: Database) -> None:
+    with suppress(ZeroDivisionError), database.transaction() as session:
+        WORDS.execute(session, {"first": "a", "second": "b"})
+        raise ZeroDivisionError
+    with database.transaction() as session:
+        assert WORDS.execute(session, {"first": "a", "second": "b"}).scalar_one() == "aba"
+
+
+def test_a_read_says_that_the_database_is_away(database: Database) -> None:
+    with pytest.raises(ServiceUnavailable), database.transaction() as session:
+        session.execute(text("SELECT pg_terminate_backend(pg_backend_pid())"))
+    with database.transaction() as session:
+        assert session.scalar(text("SELECT 1")) == 1
+
+
+def test_a_statement_that_fails_raises_an_error_without_values_and_undoes_its_savepoint(database: Database) -> None:
+    number = Prepared("number_of", "SELECT CAST(CAST(:words AS text) AS int) AS number")
+    with database.transaction() as session:
+        session.execute(text("SELECT pg_advisory_xact_lock(1)"))
+        with pytest.raises(DataError) as raised, session.begin_nested():
+            number.execute(session, {"words": "Zhang San"})
+        assert number.execute(session, {"words": "7"}).one().number == 7
+    assert "Zhang" not in f"{raised.value!r} {raised.value} {raised.value.orig!r}"
+
+
+def test_a_call_that_ends_while_it_waits_for_the_server_leaves_its_connection_to_nobody(database: Database) -> None:
+    class Ended(BaseException):
+        """As when a thread is killed."""
+
+    say(database)
+    with database.transaction() as session:
+        first = session.scalar(text("SELECT pg_backend_pid()"))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(LightCursor, "execute", Mock(side_effect=Ended))
+        with pytest.raises(Ended):
+            say(database)
+    with database.transaction() as session:
+        assert session.scalar(text("SELECT pg_backend_pid()")) != first
+
+
+def test_a_migration_changes_what_a_prepared_statement_returns(database: Database) -> None:
+    statement = Prepared("of_migrated", "SELECT one FROM migrated")
+    with database.transaction() as session:
+        session.execute(text("CREATE TABLE migrated AS SELECT 1 AS one"))
+    try:
+        with database.transaction() as session:
+            assert statement.execute(session, {}).scalar_one() == 1
+        with database.transaction() as session:
+            session.execute(text("ALTER TABLE migrated ALTER one TYPE text"))
+        with pytest.raises(ServiceUnavailable), database.transaction() as session:
+            statement.execute(session, {})
+        with database.transaction() as session:
+            assert statement.execute(session, {}).scalar_one() == "1"
+    finally:
+        with database.transaction() as session:
+            session.execute(text("DROP TABLE migrated"))
+
+
+def test_what_the_server_does_not_support_is_no_sign_that_it_is_away(database: Database) -> None:
+    """It has the same code as an outdated statement. An event would wait for ever, and never become a dead letter."""
+    part = Prepared("part_of_day", "SELECT extract(hour FROM CAST(:day AS date))")
+    with database.transaction() as session:
+        first = session.scalar(text("SELECT pg_backend_pid()"))
+    with pytest.raises(NotSupportedError), database.transaction() as session:
+        part.execute(session, {"day": "2026-01-01"})
+    with database.transaction() as session:
+        assert session.scalar(text("SELECT pg_backend_pid()")) == first
+
+
+def test_a_statement_that_sqlalchemy_has_built_takes_parameters_only(database: Database) -> None:
+    doubled = select((bindparam("number", type_=Integer) * literal_column("2")).label("twice"))
+    with database.transaction() as session:
+        assert Prepared.of("doubled", doubled).execute(session, {"number": 4}).one().twice == 8
+    with pytest.raises(ValueError, match="param_1"):
+        Prepared.of("plus_one", select(bindparam("number", type_=Integer) + 1))
+
+
+def test_several_reads_are_sent_as_one(database: Database) -> None:
+    numbers = Prepared("numbers_to", "SELECT n, n * 2 AS twice FROM generate_series(1, CAST(:most AS int)) AS n")
+    both = Together("numbers_and_words", numbers=numbers, words=WORDS)
+    values = {"most": 2, "first": "a", "second": "b"}
+    with database.transaction() as session:
+        both.execute(session, values)
+    with counting(database) as statements, database.transaction() as session:
+        found = [both.execute(session, values | {"most": most}) for most in (2, 0)]
+    assert found[0] == {"numbers": [{"n": 1, "twice": 2}, {"n": 2, "twice": 4}], "words": [{"words": "aba"}]}
+    assert found[1] == {"numbers": [], "words": [{"words": "aba"}]}
+    assert len(statements) == 2

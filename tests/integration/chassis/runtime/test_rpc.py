@@ -1,0 +1,67 @@
+"""Calls over the broker. They use the same service as `test_bus`."""
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator
+from contextlib import closing
+
+import pika
+import pytest
+
+from chassis.messaging import broker_topology
+from contracts import topology
+from gateway.rpc.broker import Broker
+from gateway.rpc.calls import Call, InternalError, result_of
+from onehall.local import health_check
+from tests.support.servers.processes import SLOW, running, wait_until
+
+
+@pytest.fixture(scope="module")
+def rating(servers, amqp_uri):
+    with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
+        broker_topology.declare(connection.channel(), [topology.service_queue("rating", "cases")])
+    port = str(servers.ports["rating"])
+    with running(
+        ["tests.support.messaging.run_failing_rating"], servers.environment, ONEHALL_HTTP_PORT=port
+    ) as process:
+        # otherwise the first call would have to outlast the start
+        wait_until("it runs", lambda: health_check.answers(int(port), "/healthz"))
+        yield process
+
+
+@contextlib.asynccontextmanager
+async def connected(amqp_uri: str) -> AsyncIterator[Broker]:
+    client = Broker(amqp_uri, seconds=SLOW)
+    connecting = asyncio.create_task(client.keep_connected())
+    async with asyncio.timeout(SLOW):
+        while not client.is_connected:
+            await asyncio.sleep(0.05)
+    yield client
+    connecting.cancel()
+    await client.close()
+
+
+@pytest.mark.slow
+def test_a_result_that_the_broker_would_not_take_is_an_error_and_holds_up_nobody(amqp_uri, rating):
+    async def call() -> None:
+        async with connected(amqp_uri) as client:
+            assert result_of(await client.call(Call("rating", "get_letters", (2,), {}))) == "xx"
+            with pytest.raises(InternalError):
+                result_of(await client.call(Call("rating", "get_letters", (17_000_000,), {})))
+            assert result_of(await client.call(Call("rating", "get_letters", (2,), {}))) == "xx"
+
+    asyncio.run(call())
+
+
+@pytest.mark.slow
+def test_a_service_that_begins_to_read_anew_loses_no_call(amqp_uri, rating):
+    """A service begins to read its queue anew after a silence, because the broker may have another queue for it by
+    then."""
+
+    async def call() -> None:
+        async with connected(amqp_uri) as client:
+            for number in range(200):
+                pair = (client.call(Call("rating", "get_letters", (length,), {})) for length in (number, 1))
+                assert [result_of(each) for each in await asyncio.gather(*pair)] == ["x" * number, "x"]
+
+    asyncio.run(call())

@@ -1,0 +1,108 @@
+"""The invented year of the demo: exactly the planted faults stand out in its last month, and nothing in a month without
+faults."""
+
+import uuid
+from dataclasses import replace
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import text
+
+from cli.demo import sample_messages
+from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
+from cli.demo.sample_year import count, have_written, last_month
+from contracts.actors import Actor
+from contracts.id_numbers import with_check_digit
+from gateway.i18n import CATALOGUES
+from gateway.usecases.monthly_findings import chosen, list_findings
+from services.cases.reports.findings import aggregation
+from services.cases.reports.findings.queries import get_findings
+from services.rating.topics import store as said_store
+from services.rating.topics.grouping import group
+from services.rating.topics.queries import get_said
+from tests.support.cases.transactions import transaction
+from tests.support.rating.transactions import rating_transaction
+
+LAST = date(2026, 3, 1)
+LATER = datetime(2026, 4, 1, 2, tzinfo=UTC)
+STAFF = Staff(
+    Actor("carol", "hall", "hall", ("clerk",)), Actor("dan", "web", roles=("officer",), department=DEPARTMENT)
+)
+SUPERVISOR = Actor("sue", "web", roles=("officer", "supervisor"), department=DEPARTMENT)
+PEOPLE = [Person(str(uuid.uuid4()), f"王秀{n}", with_check_digit(f"11010118900103{n:03}")) for n in range(70)]
+
+
+FILES = {}
+
+
+@pytest.fixture(scope="module")
+def session(cases_database):
+    """The database of `cases` with the invented year, as it is when everything was published and counted."""
+    with cases_database.transaction() as session:
+        start = session.execute(text("SELECT coalesce(max(position), 0) + 1000000 FROM outbox")).scalar_one()
+        session.execute(text("UPDATE findings_counted SET position = :start, older = ''"), {"start": start})
+        numbers = Year(
+            transaction(session), PEOPLE, STAFF, LAST, lambda file, _, content: FILES.update({file: content})
+        ).play()
+        session.execute(
+            text(
+                "UPDATE outbox SET position = :start + place FROM (SELECT id, row_number() OVER (ORDER BY id) AS place"
+                " FROM outbox WHERE subject = ANY (:numbers)) AS placed WHERE outbox.id = placed.id"
+            ),
+            {"start": start, "numbers": numbers},
+        )
+        while aggregation.count_batch(transaction(session)):
+            pass
+        yield session
+        session.rollback()
+
+
+@pytest.fixture
+def rating_session(rating_database):
+    """The database of `rating` with the invented messages, as it is after the night."""
+    with rating_database.transaction() as session:
+        sample_messages.write(rating_transaction(session), PEOPLE, STAFF, LAST)
+        said_store.save(session, LAST, LATER.date(), group(said_store.list_said(session, LAST)))
+        yield session
+        session.rollback()
+
+
+def test_exactly_the_planted_faults_are_named(session, rating_session):
+    def named(month):
+        found = get_findings(transaction(session, SUPERVISOR, now=LATER), month)
+        said = get_said(rating_transaction(rating_session, SUPERVISOR, LATER), month)
+        return [
+            (each.kind, each.facts.get("said"), each.people, each.month_before, each.year_before)
+            for each in chosen(list_findings(found, said, CATALOGUES["en"], may_read=True))
+        ]
+
+    assert named("2026-03") == [
+        ("slow-staff", None, 14, 4, 2),
+        ("not-accepted", None, 13, 3, 1),
+        ("said-messages", "parking", 12, None, None),
+    ]
+    assert named("2026-02") == []
+    assert len(FILES) == 17
+
+
+def test_an_interrupted_year_goes_on_where_it_ended(session, rating_session):
+    strangers = [replace(person, account=str(uuid.uuid4())) for person in PEOPLE]
+    assert (last_month(session, PEOPLE), last_month(session, strangers)) == (LAST, None)
+    assert (have_written(rating_session, PEOPLE), have_written(rating_session, strangers)) == (True, False)
+
+
+def test_the_command_counts_what_the_platform_has_not_counted_yet(session):
+    position = text("SELECT position FROM findings_counted")
+    counted = session.execute(position).scalar_one()
+    session.execute(text("UPDATE findings_counted SET position = position - 1000"))
+    count(transaction(session))
+    assert session.execute(position).scalar_one() == counted
+
+
+def test_events_happened_when_the_cases_say(session):
+    wrong = text(
+        "SELECT count(*) FROM outbox JOIN case_history AS h ON h.number = subject AND h.sequence = outbox.sequence"
+        " WHERE h.at < '2026-04-01' AND outbox.created_at <> h.at AND subject IN"
+        " (SELECT number FROM cases WHERE applicant = ANY (:people))"
+    )
+    assert session.execute(wrong, {"people": [person.account for person in PEOPLE]}).scalar_one() == 0

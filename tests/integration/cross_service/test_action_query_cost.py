@@ -1,0 +1,96 @@
+"""How many statements and events an act causes. A change that makes an act more expensive has to change its number
+here, and its commit gives the reason."""
+
+import uuid
+from datetime import UTC, datetime
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.events import CaseSubmitted
+from services.cases import commands
+from services.cases.application import Application
+from services.cases.casework import staff
+from services.cases.drafts import commands as drafts
+from services.notify.commands import tell_applicant
+from services.rating.encounters.commands import keep_encounter
+from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.checks.sql_counter import counting
+from tests.support.rating.transactions import rating_transaction
+
+NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
+ITEM = "residence-permit"
+CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
+OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
+
+
+class Counter:
+    def __init__(self, database):
+        self.database = database
+        self.citizen = Actor(str(uuid.uuid4()), "web")
+        self.form = SHIPPED.get(ITEM).description["example"]
+
+    def file(self, key=None):
+        filing = commands.prepare_filing(SHIPPED, self.citizen, Application(ITEM, self.form, key))
+        return self.within(self.citizen, commands.submit_case, filing)["number"]
+
+    def within(self, actor, work, *arguments, **more):
+        with self.database.transaction() as session:
+            return work(transaction(session, actor, NOW), *arguments, **more)
+
+    def events(self, number):
+        with self.database.transaction() as session:
+            count = text("SELECT count(*) FROM outbox WHERE subject = :number")
+            return session.execute(count, {"number": number}).scalar_one()
+
+
+@pytest.fixture
+def counter(cases_database):
+    return Counter(cases_database)
+
+
+@pytest.mark.parametrize(
+    ("has_key", "has_draft", "most", "trips"), [(False, False, 4, 2), (True, False, 5, 2), (True, True, 9, 5)]
+)
+def test_a_filing(counter, has_key, has_draft, most, trips):
+    key = str(uuid.uuid4()) if has_key else None
+    if has_draft:
+        counter.within(counter.citizen, drafts.save_draft, key, ITEM, {"full_name": "Li"}, 0)
+    with counting(counter.database) as statements:
+        number = counter.file(key)
+    assert (len(statements), statements.trips, counter.events(number)) == (most, trips, 1)
+
+
+@pytest.mark.parametrize(
+    ("before", "actor", "action", "most", "events"),
+    [
+        ((), CLERK, "accept", 6, 1),
+        ((), OFFICER, "request_correction", 8, 1),
+        (("accept",), OFFICER, "approve", 18, 2),
+        (("accept",), OFFICER, "refuse", 13, 2),
+    ],
+)
+def test_an_act_of_staff(counter, before, actor, action, most, events):
+    number = counter.file()
+    for each in before:
+        counter.within(CLERK, commands.act_on_case, number, each)
+    told = counter.events(number)
+    # an officer who works here is written down once in a while
+    counter.within(actor, staff.remember)
+    with counting(counter.database) as statements:
+        counter.within(actor, commands.act_on_case, number, action, note="The lease is missing.")
+    assert (len(statements), counter.events(number) - told) == (most, events)
+
+
+def test_what_hears_of_a_filing(notify_database, rating_database):
+    """The test does not count one statement for each subscriber, which saves that the event was handled."""
+    facts = {"number": str(uuid.uuid4()), "item": ITEM, "department": "civil-affairs", "region": "511602"}
+    submitted = CaseSubmitted(**facts, kind="public-service", applicant=str(uuid.uuid4()))
+    envelope = Envelope(str(uuid.uuid4()), 1, NOW, "web", "citizen", submitted)
+    with counting(notify_database) as told, notify_database.transaction() as session:
+        tell_applicant(session, envelope)
+    with counting(rating_database) as kept, rating_database.transaction() as session:
+        keep_encounter(rating_transaction(session), envelope)
+    assert (len(told), len(kept)) == (1, 1)

@@ -1,0 +1,200 @@
+"""A day off is announced while cases and messages wait. Each time limit moves once, in whatever order replicas
+start."""
+
+import uuid
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import scheduled_events
+from chassis.domain import deadline_recalculation
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Everywhere
+from chassis.domain.places import Office
+from chassis.domain.working_days import WEEKDAYS
+from contracts.actors import Actor
+from services.cases import commands, queries
+from services.cases.application import Application
+from services.cases.casework import deadline_timers
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.cross_region.places import Places
+from services.rating.tickets import commands as matters
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import MESSAGE, Matter, Step
+from tests.support.cases.transactions import opened, transaction
+from tests.support.factories.calendars import WithDayOff
+from tests.support.rating.transactions import rating_transaction
+
+CATALOGUE = shipped()
+NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
+OFFICER = Actor("dan", client="web", roles=("officer",), department="civil-affairs")
+
+
+@pytest.fixture
+def storm():
+    """A changed calendar, in which a Tuesday is a day off because of a storm. No other test uses it."""
+    return Everywhere(WithDayOff(date(2026, 3, 3)), digest=str(uuid.uuid4()))
+
+
+@pytest.fixture
+def citizen():
+    return Actor(str(uuid.uuid4()), client="web")
+
+
+@pytest.fixture
+def number(cases_database, citizen):
+    """The number of a case that was just filed and has a time limit. No other case has one."""
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": deadline_timers.CLOCK})
+    form = dict(CATALOGUE.get("elderly-card").description["example"])
+    filing = commands.prepare_filing(CATALOGUE, citizen, Application("elderly-card", form))
+    with opened(cases_database, now=NOW) as tx:
+        return commands.submit_case(tx, filing)["number"]
+
+
+def count_anew(database, calendars, now=NOW):
+    """Calculate all time limits again, as a replica does when it starts with a changed calendar."""
+
+    def count(session, name, due):
+        deadline_timers.count_anew(transaction(session, now=now, calendars=calendars), due.key)
+
+    if not deadline_recalculation.is_in_force(database, calendars):
+        return None
+    return deadline_recalculation.count_anew(database, calendars, [deadline_timers.CLOCK], count)
+
+
+def seen(database, citizen, number):
+    with opened(database, actor=citizen) as tx:
+        history = [entry["event"] for entry in queries.get_history(tx, number)["items"]]
+        return queries.get_case(tx, number), history.count("case.limit-moved")
+
+
+def test_a_limit_moves_once_and_its_applicant_is_told_once(cases_database, citizen, number, storm):
+    before, _ = seen(cases_database, citizen, number)
+    same = Everywhere(WithDayOff(date(2026, 3, 3)), digest=storm.digest)
+    assert [count_anew(cases_database, each) for each in (storm, same, storm)] == [1, 0, 0]
+    after, told = seen(cases_database, citizen, number)
+    assert date.fromisoformat(after["due"]["on"]) == date.fromisoformat(before["due"]["on"]) + timedelta(days=1)
+    assert told == 1
+
+
+def test_nobody_is_told_of_a_calendar_that_moves_nothing(cases_database, citizen, number):
+    other = Everywhere(WithDayOff(date(2026, 6, 3)), digest=str(uuid.uuid4()))
+    assert count_anew(cases_database, other) == 1
+    assert seen(cases_database, citizen, number)[1] == 0
+
+
+def test_a_replica_with_the_former_calendar_moves_nothing_back(cases_database, citizen, number, storm):
+    former = Everywhere(WEEKDAYS, digest=str(uuid.uuid4()))
+    count_anew(cases_database, former)
+    count_anew(cases_database, storm)
+    moved, _ = seen(cases_database, citizen, number)
+    assert count_anew(cases_database, former) is None
+    assert seen(cases_database, citizen, number) == (moved, 1)
+
+
+def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, citizen, number):
+    asked = {"details": {"until": "2026-03-04"}, "note": "The photo is dark."}
+    with opened(cases_database, actor=OFFICER, now=NOW) as tx:
+        commands.act_on_case(tx, number, "request_correction", **asked)
+    storm = Everywhere(WithDayOff(date(2026, 3, 4)), digest=str(uuid.uuid4()))
+    assert deadline_recalculation.is_in_force(cases_database, storm)
+    # the limit ends before anybody has calculated it again
+    thursday = datetime(2026, 3, 4, 16, 0, 1, tzinfo=UTC)
+
+    def pass_time(session, due):
+        deadline_timers.pass_time(transaction(session, now=thursday - timedelta(hours=2), calendars=storm), due)
+
+    scheduled_events.run_due(cases_database, "cases", deadline_timers.CLOCK, pass_time, thursday)
+    case, told = seen(cases_database, citizen, number)
+    assert (case["status"], case["answer_by"], told) == ("correction_requested", "2026-03-05", 1)
+
+
+class WithTyphoon:
+    """The calendars of two regions. In Hong Kong, three days are off that are working days on the mainland."""
+
+    digest, revision = "", 0
+
+    def __init__(self):
+        self.hong_kong = WithDayOff(*(date(2026, 3, day) for day in (3, 4, 5)))
+
+    def of(self, region):
+        return self.hong_kong if region.startswith("81") else WEEKDAYS
+
+
+def test_a_transferred_case_gets_the_working_days_of_the_region_that_has_it_now(cases_database, citizen, number):
+    def transfer(region, now, officer=OFFICER):
+        offices = Places(offices=(Office("civil-affairs", region),))
+        with opened(cases_database, actor=officer, now=now, calendars=WithTyphoon(), places=offices) as tx:
+            details = {"to": "civil-affairs", "region": region}
+            return commands.act_on_case(tx, number, "transfer", note="lives there", details=details, versions="*")
+
+    before, _ = seen(cases_database, citizen, number)
+    assert before["due"]["on"] == "2026-03-03"
+    moved = transfer("810000", NOW)
+    case, told = seen(cases_database, citizen, number)
+    assert (case["due"], case["sequence"], told) == (moved["due"], moved["sequence"], 1)
+    assert moved["due"]["on"] == "2026-03-06", "the office is closed until then"
+    back = transfer("511602", NOW)
+    assert (back["due"]["on"], seen(cases_database, citizen, number)[1]) == ("2026-03-03", 2)
+    # a limit that has passed stays as it is, and within a region no limit moves
+    late = NOW + timedelta(days=9)
+    assert transfer("810000", late)["due"]["on"] == "2026-03-03"
+    assert transfer("820000", late)["due"]["on"] == "2026-03-03"
+    assert seen(cases_database, citizen, number)[1] == 2
+
+
+@pytest.mark.parametrize("versions", [None, [1]])
+def test_who_acts_before_the_limit_was_counted_anew_works_with_the_new_day(
+    cases_database, citizen, number, storm, versions
+):
+    before, _ = seen(cases_database, citizen, number)
+    assert deadline_recalculation.is_in_force(cases_database, storm)
+    with opened(cases_database, actor=OFFICER, now=NOW, calendars=storm) as tx:
+        commands.act_on_case(tx, number, "claim", versions=versions)
+    after, told = seen(cases_database, citizen, number)
+    assert date.fromisoformat(after["due"]["on"]) == date.fromisoformat(before["due"]["on"]) + timedelta(days=1)
+    assert (told, count_anew(cases_database, storm)) == (1, 0)
+
+
+def test_a_message_that_is_taken_before_its_limit_was_counted_anew_gets_the_new_day(rating_database, citizen, storm):
+    begun, claim = Step((), "open", (), days="message_days"), Step(("open",), "open", (), keeps_limit=True)
+    matter = Matter(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
+                    asker=citizen.subject)  # fmt: skip
+    with rating_database.transaction() as session:
+        tx = rating_transaction(session, citizen, NOW, WEEKDAYS_EVERYWHERE, message_days=3)
+        matters.begin(tx, matter, begun, role="citizen")
+    assert deadline_recalculation.is_in_force(rating_database, storm)
+    with rating_database.transaction() as session:
+        tx = rating_transaction(session, OFFICER, NOW, storm)
+        taken = matters.take(tx, matters.lock(tx, MESSAGE, matter.id), "claim", claim, role="officer")
+    assert taken.due_on == date(2026, 3, 6)
+
+
+@pytest.mark.parametrize("is_former", [False, True], ids=["", "of the release before"])
+def test_the_limit_of_a_message_moves_too(rating_database, citizen, storm, is_former):
+    begun = Step((), "open", (), days="message_days")
+    matter = Matter(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
+                    asker=citizen.subject)  # fmt: skip
+    limit = matters.limit_of(MESSAGE)
+    with rating_database.transaction() as session:
+        session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": limit})
+        tx = rating_transaction(session, citizen, NOW, WEEKDAYS_EVERYWHERE, message_days=3)
+        assert matters.begin(tx, matter, begun, role="citizen").due_on == date(2026, 3, 5)
+
+    if is_former:
+        with rating_database.transaction() as session:
+            session.execute(text("UPDATE schedule SET data = '{}' WHERE name = :name"), {"name": limit})
+
+    def due_on(calendars):
+        def count(session, name, due):
+            matters.count_anew(rating_transaction(session, now=NOW, calendars=calendars), MESSAGE, due)
+
+        assert deadline_recalculation.is_in_force(rating_database, calendars)
+        counted = [deadline_recalculation.count_anew(rating_database, calendars, [limit], count) for _ in range(2)]
+        with rating_database.transaction() as session:
+            return counted, matter_store.load(session, matter.id).due_on
+
+    # the first start of a new release adds the mark to the existing limits
+    assert due_on(Everywhere(WEEKDAYS, digest=str(uuid.uuid4()))) == ([1, 0], date(2026, 3, 5))
+    assert due_on(storm) == ([1, 0], date(2026, 3, 6))

@@ -1,0 +1,165 @@
+"""Officers leave, move and come back. Their work is given to others, once."""
+
+import uuid
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.domain import staff_posts
+from chassis.domain.places import Hall
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.errors import InvalidInput, NotPermitted
+from contracts.events import StaffAppointed, StaffLeft
+from services.cases import commands, queries
+from services.cases.application import Application
+from services.cases.casework import staff, staff_departure
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
+from services.rating.tickets import commands as matters
+from services.rating.tickets import staff_departure as leaving_matters
+from services.rating.tickets import store as matter_store
+from services.rating.tickets.domain import DEPARTMENT, MESSAGE, Matter, Step
+from tests.support.cases.transactions import opened
+from tests.support.checks.sql_counter import counting
+from tests.support.rating.transactions import rating_transaction
+
+CATALOGUE = shipped()
+NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
+HOUR = timedelta(hours=1)
+DEPARTMENT_CODE = "civil-affairs"
+
+
+def post(account, event=StaffLeft, at=NOW, roles="-", department="-", hall="-"):
+    told = event(notice=str(uuid.uuid4()), account=account, roles=roles, department=department, hall=hall)
+    return Envelope(str(uuid.uuid4()), 1, at, "web", "operator", told)
+
+
+def appointed(account, at, **where):
+    return post(account, StaffAppointed, at, **{"roles": "officer", "department": DEPARTMENT_CODE} | where)
+
+
+@pytest.fixture
+def officer():
+    return Actor(str(uuid.uuid4()), client="web", roles=("officer",), department=DEPARTMENT_CODE)
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database)
+
+
+class Office:
+    """An office with officers and cases that are assigned to them. Its methods also pass on the events of `identity`
+    about staff who leave or move."""
+
+    def __init__(self, database):
+        self.database = database
+        self.citizen = Actor(str(uuid.uuid4()), client="web")
+
+    def claimed(self, officer, at=NOW - HOUR):
+        form = dict(CATALOGUE.get("elderly-card").description["example"])
+        filing = commands.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
+        with opened(self.database, now=at) as tx:
+            number = commands.submit_case(tx, filing)["number"]
+        self.act(number, officer, "claim", at)
+        return number
+
+    def act(self, number, officer, action, at=NOW, **asked):
+        with opened(self.database, actor=officer, now=at) as tx:
+            return commands.act_on_case(tx, number, action, **asked)
+
+    def hear(self, *envelopes):
+        for envelope in envelopes:
+            with self.database.transaction() as session:
+                staff_posts.take(session, envelope)
+
+    def give_back(self, officer, places=EVERYWHERE_ONE_REGION):
+        with opened(self.database, now=NOW + HOUR, places=places) as tx:
+            staff_departure.give_back(tx, officer.subject)
+
+    def assignee(self, number):
+        with self.database.transaction() as session:
+            return session.execute(text("SELECT assignee FROM cases WHERE number = :n"), {"n": number}).scalar_one()
+
+    def events(self, number):
+        with opened(self.database, actor=self.citizen) as tx:
+            return [(each["event"], each["actor"]) for each in queries.get_history(tx, number)["items"]]
+
+
+def test_who_leaves_has_nothing_in_hand_however_often_it_is_told(office, officer):
+    number, other = office.claimed(officer), office.claimed(replace(officer, subject="colleague"))
+    left = post(officer.subject)
+    for _ in range(2):
+        office.hear(left)
+        office.give_back(officer)
+    assert (office.assignee(number), office.assignee(other)) == (None, "colleague")
+    assert office.events(number).count(("case.released", "system")) == 1
+
+
+def test_who_comes_back_keeps_what_they_take_then_in_whatever_order_it_is_told(office, officer):
+    before = office.claimed(officer)
+    after = office.claimed(officer, NOW + HOUR / 2)
+    office.hear(appointed(officer.subject, NOW + HOUR / 4), post(officer.subject))
+    office.give_back(officer)
+    assert (office.assignee(before), office.assignee(after)) == (None, officer.subject)
+
+
+def test_who_has_left_can_take_nothing_and_be_given_nothing(office, officer):
+    colleague = replace(officer, subject=str(uuid.uuid4()))
+    with opened(office.database, actor=colleague, now=NOW) as tx:
+        staff.remember(tx)
+    office.hear(post(colleague.subject))
+    number = office.claimed(officer)
+    office.act(number, officer, "release", versions="*")
+    with pytest.raises(NotPermitted):
+        office.act(number, colleague, "claim")
+    with pytest.raises(InvalidInput):
+        office.act(number, officer, "assign", details={"to": colleague.subject}, versions="*")
+    office.hear(appointed(colleague.subject, NOW + HOUR))
+    assert office.act(number, colleague, "claim")["number"] == number
+
+
+def test_cases_that_an_officer_keeps_are_not_locked(office, officer):
+    kept = [office.claimed(officer) for _ in range(3)]
+    office.hear(appointed(officer.subject, NOW, roles="officer supervisor"))
+    with counting(office.database) as statements:
+        office.give_back(officer)
+    assert [each for each in statements if "FOR NO KEY UPDATE" in each] == []
+    assert {office.assignee(number) for number in kept} == {officer.subject}
+
+
+def test_who_works_at_another_hall_keeps_the_cases_of_its_region(office, officer):
+    number = office.claimed(officer)
+    names = dict.fromkeys(("zh-Hans", "zh-Hant", "en"), "Hall")
+    with opened(office.database) as tx:
+        region = queries.get_case(replace(tx, actor=office.citizen), number)["region"]
+    places = Places({code: Hall(code, where, names) for code, where in (("here", region), ("there", "810000"))})
+    office.hear(appointed(officer.subject, NOW, hall="here"))
+    office.give_back(officer, places)
+    assert office.assignee(number) == officer.subject
+    office.hear(appointed(officer.subject, NOW + HOUR, hall="there"))
+    office.give_back(officer, places)
+    assert office.assignee(number) is None
+
+
+def test_messages_of_who_has_left_are_free_again(rating_database, officer):
+    begun, claim = Step((), "open", (), days="message_days"), Step(("open",), "open", (DEPARTMENT,), keeps_limit=True)
+    writer = Actor(str(uuid.uuid4()), "web")
+    matter = Matter(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department=DEPARTMENT_CODE,
+                    asker=writer.subject)  # fmt: skip
+    with rating_database.transaction() as session:
+        matters.begin(rating_transaction(session, writer, NOW - HOUR), matter, begun, role="citizen")
+    with rating_database.transaction() as session:
+        tx = rating_transaction(session, officer, NOW - HOUR)
+        locked = matters.lock(tx, MESSAGE, matter.id)
+        matters.take(tx, locked, "claim", claim, role="officer", handler=officer.subject)
+    with rating_database.transaction() as session:
+        staff_posts.take(session, post(officer.subject))
+        tx = rating_transaction(session, now=NOW + HOUR)
+        leaving_matters.give_back(tx, officer.subject)
+        assert matter_store.load(session, matter.id).handler is None
+        with pytest.raises(NotPermitted):
+            leaving_matters.require_at_work(replace(tx, actor=officer), "claim")

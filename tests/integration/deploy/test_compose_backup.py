@@ -1,0 +1,172 @@
+"""The scripts that copy a platform of Docker Compose and put it back, with a real PostgreSQL and real files.
+
+There is no Docker here: `docker_cli.py` takes its place.
+"""
+
+from __future__ import annotations
+
+import os
+import shlex
+import shutil
+import socket
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from uuid import uuid4
+
+import psycopg2.extensions
+import pytest
+
+from onehall.local import database
+from onehall.local.platform import Platform
+from tests.support.repository import ROOT
+
+pytestmark = pytest.mark.slow
+
+SCRIPTS = ROOT / "deploy" / "compose"
+STAND_IN = ROOT / "tests/support/fakes/docker_cli.py"
+
+
+@pytest.fixture
+def composed(servers: Platform, tmp_path: Path) -> Iterator[dict[str, str]]:
+    """The environment variables for the scripts. With them, the scripts find the stand-in for `docker`, and the test's
+    own files in place of a platform's."""
+    programs = database.binary("postgres", servers.state).parent
+    # in this folder, because PostgreSQL may run as another user, who cannot reach the test's own folder
+    data = servers.state.folder / "composed"
+    for folder in (tmp_path / "bin", tmp_path / "files", tmp_path / "broker", data):
+        folder.mkdir(mode=0o700)
+    docker = tmp_path / "bin" / "docker"
+    docker.write_text(f'#!/bin/sh\nexec {sys.executable} {STAND_IN} "$@"\n')
+    docker.chmod(0o755)
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        port = probe.getsockname()[1]
+    owner = database.as_ordinary_user(servers.state)
+    yield os.environ | {
+        "PATH": f"{docker.parent}:{programs}:{os.environ['PATH']}",
+        "STAND_IN": str(tmp_path),
+        "PGDATA": str(data),
+        "PGHOST": "127.0.0.1",
+        "PGPORT": str(servers.ports["database"]),
+        "PGPASSWORD": servers.secret["database"],
+        "ONEHALL_FILES_URL": "file:///files",
+        "PORT_AFTERWARDS": str(port),
+        "AS": shlex.join(owner),
+    }
+    subprocess.run([*owner, programs / "pg_ctl", "-s", "-m", "fast", "-D", data, "stop"], check=False)
+    shutil.rmtree(data)
+
+
+def script(name: str, folder: Path, environment: dict[str, str]) -> subprocess.CompletedProcess[str]:
+    command = ["sh", str(SCRIPTS / name), str(folder)]
+    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=120, check=False)
+
+
+def serial(port: int, password: str) -> int:
+    with closing(database.connect(port, password, "cases")) as connection, connection.cursor() as cursor:
+        cursor.execute("SELECT last_value FROM case_serial")
+        return int(cursor.fetchone()[0])
+
+
+@pytest.fixture
+def papers(servers: Platform, tmp_path: Path) -> Iterator[list[Path]]:
+    """Three files that a department has handed in with its bulletins. Their bytes are in the store."""
+    ids = [str(uuid4()) for _ in range(3)]
+    row = "INSERT INTO bulletin_files VALUES (%s, %s, 'a', 'b', now(), 'part', 7, 'image/png', 'c')"
+    with closing(connected(servers, "notify")) as connection, connection, connection.cursor() as cursor:
+        cursor.executemany(row, [(each, each) for each in ids])
+    folders = [tmp_path / "files" / each for each in ids]
+    for folder in folders:
+        folder.mkdir()
+        (folder / "part").write_text("a paper")
+    yield folders
+    with closing(connected(servers, "notify")) as connection, connection, connection.cursor() as cursor:
+        cursor.execute("DELETE FROM bulletin_files WHERE id::text = ANY (%s)", [ids])
+
+
+def connected(servers: Platform, name: str) -> psycopg2.extensions.connection:
+    return database.connect(servers.ports["database"], servers.secret["database"], name)
+
+
+@pytest.fixture
+def own_file() -> Iterator[Path]:
+    """A file of the city's own, which a setting names."""
+    path = SCRIPTS / "own" / f"{uuid4()}.yaml"
+    path.write_text("own: true")
+    yield path
+    path.unlink(missing_ok=True)
+
+
+def test_what_was_copied_is_there_again_and_no_number_is_given_twice(
+    servers, composed, papers, own_file, tmp_path
+) -> None:
+    (tmp_path / "broker" / "queue").touch()
+    copied = script("backup.sh", tmp_path / "copies" / "one", composed)
+    assert copied.returncode == 0, copied.stderr
+    assert not [each for each in papers if each.name in copied.stdout]
+    shutil.rmtree(papers[0])
+    own_file.unlink()
+    of_a_lost_case = tmp_path / "files" / str(uuid4())
+    of_a_lost_case.mkdir()
+    (of_a_lost_case / "part").write_text("came after the backup")
+
+    restored = script("restore.sh", tmp_path / "copies" / "one", composed)
+    assert restored.returncode == 0, restored.stderr
+    assert "is lost" in restored.stdout
+    assert all((paper / "part").read_text() == "a paper" for paper in papers)
+    assert not of_a_lost_case.exists()
+    assert own_file.read_text() == "own: true"
+    password = servers.secret["database"]
+    assert serial(int(composed["PORT_AFTERWARDS"]), password) == serial(servers.ports["database"], password) + 100_000
+    asked = (tmp_path / "asked").read_text().splitlines()
+    assert asked == ["compose down", "compose up --wait"]
+    assert not list((tmp_path / "broker").iterdir())
+
+
+def test_people_may_hand_in_and_take_back_papers_meanwhile(composed, papers, tmp_path) -> None:
+    """`tar` behaves like a slow one here: while it reads, one paper is taken back, and one is replaced by a smaller
+    one."""
+    removed, replaced, kept = papers
+    slow = tmp_path / "bin" / "tar"
+    slow.write_text(
+        f"""#!/bin/sh
+        case "$*" in "cz -C {tmp_path}/files .") ;; *) exec {shutil.which("tar")} "$@" ;; esac
+        {shutil.which("tar")} cz -C {tmp_path}/files ./{kept.name} || exit
+        rm -r {removed}
+        touch {replaced}/smaller
+        exit 1
+        """
+    )
+    slow.chmod(0o755)
+    copied = script("backup.sh", tmp_path / "copies", composed)
+    assert copied.returncode == 0, copied.stderr
+    listed = subprocess.run(
+        ["tar", "tzif", tmp_path / "copies" / "files.tar.gz"], capture_output=True, text=True, check=True
+    )
+    assert f"{replaced.name}/smaller" in listed.stdout
+    assert copied.stdout.count(removed.name) == 1, "its row is still there, so the operator is told"
+    assert replaced.name not in copied.stdout
+
+
+def test_a_copy_that_is_not_whole_takes_nothing_away(composed, tmp_path) -> None:
+    folder, data = tmp_path / "half", Path(composed["PGDATA"])
+    assert script("backup.sh", folder, composed).returncode == 0
+    (data / "PG_VERSION").write_text("what is there now")
+    whole = (folder / "databases.tar.gz").read_bytes()
+    (folder / "databases.tar.gz").write_bytes(whole[: len(whole) // 2])
+    refused = script("restore.sh", folder, composed)
+    assert (refused.returncode, "Nothing was changed" in refused.stderr) == (1, True)
+    assert [path.name for path in data.iterdir()] == ["PG_VERSION"]
+
+
+def test_a_copy_that_fails_leaves_nothing_that_looks_like_one(composed, tmp_path) -> None:
+    failed = script("backup.sh", tmp_path / "copy-1", composed | {"PGPASSWORD": "another"})
+    assert failed.returncode == 1
+    assert "were not copied" in failed.stderr
+    assert not (tmp_path / "copy-1").exists()
+    refused = script("restore.sh", tmp_path / "files", composed)
+    assert "is no backup" in refused.stderr
+    assert not (tmp_path / "asked").exists(), "nothing was stopped"

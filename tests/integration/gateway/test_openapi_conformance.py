@@ -1,0 +1,271 @@
+"""The API answers about cases exactly as its description says, member by member.
+
+Only the broker is left out: the gateway calls the entrypoints of `cases` directly, over a real database.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import httpx2
+import pytest
+
+from chassis.db.database import Database
+from contracts.actors import WORK_SCOPE
+from contracts.evidence import ANSWER_SCOPE
+from services.cases.catalogue.yaml_loader import shipped
+from services.cases.sources import agreement_commands
+from services.cases.sources.agreements import Terms
+from tests.support.checks.openapi_conformance import Description
+from tests.support.factories.id_numbers import with_check_digit
+from tests.support.gateway.fakes import ACCOUNT, ID_NUMBER, make_door
+from tests.support.gateway.openapi_calls import Calls, Person, api_document
+
+ABOUT_CASES = {"items", "cases", "joint cases", "drafts", "documents", "evidence", "results"}
+HOSPITAL, CERTIFICATE = "city-hospital", "birth-medical-certificate"
+BIRTH = {
+    "certificate_number": "Z510000001",
+    "child_name": "陈安安",
+    "child_sex": "female",
+    "child_birth_date": "2026-10-20",
+    "mother_name": "陈小梅",
+    "mother_id_number": ID_NUMBER,
+    "hospital": "广安市人民医院",
+}
+
+
+class Hall:
+    """The people and programs that call the API in these tests: a citizen, a clerk, officers and a hospital's
+    program."""
+
+    def __init__(self, database: Database) -> None:
+        subject = str(uuid.uuid4())
+        self._door = make_door(Calls(database, find_applicants=[subject], get_known_facts=ACCOUNT))
+        self.description = Description(api_document())
+        self.citizen = self.person(sub=subject)
+        self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")
+        self.hospital = self.person(sub="org-h", client_id="org-h", organisation=HOSPITAL, scope=ANSWER_SCOPE, roles=[])
+
+    def person(self, **claims: Any) -> Person:
+        return Person(self._door, self.description, **claims)
+
+    def officer(self, department: str) -> Person:
+        return self.person(sub=f"officer-{department}", roles=["officer"], department=department)
+
+    def example(self, item: str) -> dict[str, Any]:
+        return dict(self.citizen.get(f"/items/{item}")["example"])
+
+
+@pytest.fixture
+def hall(cases_database: Database) -> Iterator[Hall]:
+    """The callers of these tests. During the test, there is an agreement by which the hospital may be asked for birth
+    certificates."""
+    reference, now = str(uuid.uuid4()), datetime.now(UTC)
+    terms = Terms({CERTIFICATE: None}, ("birth-registration", "newborn-insurance"), now, now + timedelta(days=1))
+    with cases_database.transaction() as session:
+        agreement_commands.add_agreement(
+            session, agreement_commands.known_in(shipped()), HOSPITAL, reference, terms, now
+        )
+    yield Hall(cases_database)
+    with cases_database.transaction() as session:
+        agreement_commands.end_agreement(session, HOSPITAL, reference, datetime.now(UTC))
+
+
+def look_for_items(hall: Hall) -> None:
+    hall.citizen.get("/items?q=residense")
+    for item in shipped().all():
+        hall.citizen.get(f"/items/{item.code}")
+
+
+def fill_in_drafts(hall: Hall) -> None:
+    """Write a draft through two channels at the same time, and file it. Do this for a single item and for a joint
+    one."""
+    citizen = hall.citizen
+    for item in ("elderly-card", "birth"):
+        citizen.get(f"/items/{item}/known-answers")
+        form = hall.example(item)
+        draft = f"/drafts/{citizen.post('/drafts', item=item, form=form)['id']}"
+        field = next(name for name, value in form.items() if isinstance(value, str))
+        citizen.ask("PATCH", draft, json={"base": 1, "changes": {field: "陈一"}})
+        assert citizen.ask("PATCH", draft, json={"base": 1, "changes": {field: "陈二"}})["conflicts"]
+        citizen.ask("PATCH", draft, {"If-Match": "*"}, json={"changes": form})
+        for path in ("/drafts", draft, f"{draft}/documents"):
+            citizen.get(path)
+        citizen.post(f"{draft}/renewal")
+        for each in citizen.get(f"{draft}/documents")["asked"]:
+            if "pdf" in each["types"]:
+                citizen.hand_in(draft, each["code"])
+        citizen.ask("POST", f"{draft}/submission")
+
+
+def have_a_case_decided(hall: Hall) -> None:
+    """File a case, and let it be accepted, corrected and approved. Then read its result."""
+    officer, form = hall.officer("civil-affairs"), hall.example("residence-permit")
+    number = hall.citizen.post("/cases", item="residence-permit", form=form)["number"]
+    case = f"/cases/{number}"
+    hall.citizen.hand_in(case, hall.citizen.get(f"{case}/documents")["asked"][0]["code"])
+    hall.clerk.act(number, "accept")
+    officer.post("/cases/next")
+    read = [{"number": number, "sequence": officer.get(case)["sequence"]}]
+    officer.post("/cases/assignments", to=["officer-civil-affairs"], cases=read)
+    officer.act(number, "request_correction", missing=[{"field": "full_name"}, {"text": "a clearer copy"}])
+    code = hall.citizen.get(case)["progress_code"]
+    hall.citizen.get(f"/progress/{number}?code={code}")
+    hall.citizen.act(number, "correct", form=form)
+    officer.act(number, "approve")
+    colleague = hall.person(sub="officer-who-doubts", roles=["officer"], department="civil-affairs")
+    doubt = {"act": "revoke", "reason": "error", "note": "so"}
+    colleague.ask("POST", f"{case}/second-officer-requests", {"If-Match": "*"}, json=doubt)
+    officer.get("/second-officer-requests")
+    officer.send("POST", f"{case}/notes", json={"text": "The son called."})
+    officer.get(f"{case}/notes")
+    scope = f"cases {WORK_SCOPE}"
+    system = hall.person(sub="dept-ca", client_id="dept-ca", roles=[], department="civil-affairs", scope=scope)
+    system.post(f"{case}/references", reference=f"MZ-{number}")
+    for reader in (hall.citizen, officer):
+        for path in ("/cases", case, f"{case}/history", f"{case}/documents", f"{case}/result/details"):
+            reader.get(path)
+    officer.post("/cases/search", id_number=ID_NUMBER)
+    officer.get("/statistics/cases")
+    for certificate in hall.citizen.get("/certificates")["items"]:
+        hall.citizen.get(f"/verify/{certificate['code']}")
+
+
+def have_evidence_fetched(hall: Hall) -> None:
+    """File a case for which the platform gets a document from another department. The department's answer differs from
+    the form."""
+    form = hall.example("sole-trader") | {"id_number": ID_NUMBER}
+    number = hall.citizen.post("/cases", item="sole-trader", form=form, consents=["residence-permit"])["number"]
+    source = hall.officer("civil-affairs")
+    request = asked_for(hall.citizen, number)
+    source.get("/evidence/requests")
+    source.get(f"/evidence/requests/{request}")
+    source.post(f"/evidence/{request}/answer", number=number, result="not-found")
+    hall.citizen.get("/evidence")
+    for reader in (hall.citizen, hall.officer("market-regulation")):
+        reader.get(f"/cases/{number}/evidence")
+
+
+def asked_for(citizen: Person, number: str) -> str:
+    """Return the id of the only request for evidence about this case."""
+    [request] = [each["id"] for each in citizen.get(f"/cases/{number}/evidence")["items"] if each["status"] == "asked"]
+    return str(request)
+
+
+def have_a_child(hall: Hall) -> None:
+    """File a joint case after a birth. One of its parts is refused, one waits, one document is needed by several parts,
+    and this document differs from the form."""
+    form = hall.example("birth") | {"birth_certificate_number": BIRTH["certificate_number"]}
+    joint = hall.citizen.post("/joint-cases", item="birth", form=form, consents=["birth-certificate"])
+    address = f"/joint-cases/{joint['number']}"
+    numbers = {part["item"]: part["number"] for part in joint["parts"]}
+    hall.citizen.hand_in(address, "parents-identity-cards")
+    number = numbers["birth-registration"]
+    request = asked_for(hall.citizen, number)
+    hall.hospital.get("/evidence/requests")
+    hall.hospital.post(f"/evidence/{request}/answer", number=number, result="provided", fields=BIRTH)
+    hall.citizen.get(address)
+    hall.citizen.get(f"/cases/{number}/evidence")
+    hall.citizen.post(f"/cases/{number}/evidence/birth-certificate", action="use", reason="so")
+    hall.citizen.get(f"/cases/{number}/evidence")
+    insurer = hall.officer("medical-insurance")
+    insurer.act(numbers["newborn-insurance"], "accept")
+    insurer.act(numbers["newborn-insurance"], "refuse")
+    card = hall.example("newborn-social-card") | {"holder_name": "陈平平"}
+    hall.citizen.post(f"{address}/actions", action="correct", part="newborn-social-card", form=card)
+    for reader in (hall.citizen, hall.clerk, insurer):
+        reader.get(address)
+        reader.get(f"/cases/{numbers['newborn-insurance']}")
+    hall.citizen.get("/joint-cases")
+    hall.citizen.get(f"{address}/documents")
+    hall.citizen.post(f"{address}/actions", action="withdraw")
+
+
+@pytest.mark.slow
+def test_every_answer_about_cases_is_described(hall: Hall) -> None:
+    for story in (look_for_items, fill_in_drafts, have_a_case_decided, have_evidence_fetched, have_a_child):
+        story(hall)
+    assert hall.description.giving_json(ABOUT_CASES) - hall.description.answered == set()
+
+
+def test_a_refusal_is_described_with_what_it_tells_besides(hall: Hall) -> None:
+    draft = hall.citizen.post("/drafts", item="elderly-card")["id"]
+    refused = hall.citizen.send("PATCH", f"/drafts/{draft}", {"If-Match": '"9"'}, json={"changes": {}})
+    assert (refused.status_code, refused.json()["revision"]) == (412, 0)
+
+
+@pytest.mark.bad_input("a consent to get a document that is unknown, somebody else's, or may not be asked for")
+def test_a_filing_names_the_consents_that_cannot_be_used_and_why(hall: Hall) -> None:
+    key, somebody_else = {"Idempotency-Key": str(uuid.uuid4())}, with_check_digit("11010519491231003")
+    form = hall.example("sole-trader") | {"id_number": somebody_else}
+    wanted = {"item": "sole-trader", "form": form, "consents": ["residence-permit", "diploma"]}
+    first, again = (hall.citizen.ask("POST", "/cases", key, json=wanted) for _ in range(2))
+    assert first["status"] == "submitted"
+    assert again["unused_consents"] == first["unused_consents"]
+    reasons = {each["document"]: each["reason"] for each in first["unused_consents"]}
+    assert reasons == {"residence-permit": "not-own", "diploma": "not-fetched"}
+    for each in first["unused_consents"]:
+        assert "yourself" in each["detail"]["en"]
+        assert somebody_else not in str(each)
+    [evidence] = hall.citizen.get(f"/cases/{first['number']}/evidence")["items"]
+    assert (evidence["status"], evidence["may"]) == ("wanted", ["consent"])
+    assert "residence-permit" in [
+        each["code"] for each in hall.citizen.get(f"/cases/{first['number']}/documents")["asked"]
+    ]
+    for malformed in ("residence-permit", [1], ["x" * 65]):
+        refused = hall.citizen.send("POST", "/cases", json=wanted | {"consents": malformed})
+        assert refused.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
+
+
+def refused(person: Person, path: str, **body: Any) -> dict[str, Any]:
+    """Take an action that is not possible. Return the problem in the answer, which must be a 409."""
+    response = person.send("POST", path, {"If-Match": "*", "Accept-Language": "en"}, json=body)
+    assert response.status_code == 409, response.text
+    return dict(response.json())
+
+
+@pytest.mark.bad_input("an action that the status forbids")
+def test_an_action_that_is_refused_now_names_those_that_are_possible(hall: Hall) -> None:
+    officer = hall.officer("civil-affairs")
+    case = f"/cases/{hall.citizen.post('/cases', item='elderly-card', form=hall.example('elderly-card'))['number']}"
+    problem = refused(officer, f"{case}/actions", action="approve")
+    assert set(problem["actions"]) >= {"accept", "not_accept", "request_correction"}
+    assert "approve" not in problem["actions"]
+    assert problem["detail"].endswith(f"What you can do now: {', '.join(problem['actions'])}.")
+    assert refused(hall.citizen, f"{case}/actions", action="correct")["actions"] == ["withdraw"]
+    stranger = hall.officer("market-regulation").send("POST", f"{case}/actions", json={"action": "approve"})
+    assert (stranger.status_code, "actions" in stranger.json()) == (403, False)
+
+    officer.act(case.removeprefix("/cases/"), "request_correction", missing=[{"field": "full_name"}])
+    hall.citizen.act(case.removeprefix("/cases/"), "correct")
+    something_new = {"missing": [{"field": "phone"}], "note": "so"}
+    again = refused(officer, f"{case}/actions", action="request_correction", **something_new)
+    assert "request_correction" in again["actions"]
+    hall.citizen.act(case.removeprefix("/cases/"), "withdraw")
+    assert refused(hall.citizen, f"{case}/actions", action="withdraw")["actions"] == []
+
+
+def test_so_does_one_on_evidence_or_on_a_joint_case(hall: Hall) -> None:
+    form = hall.example("sole-trader") | {"id_number": ID_NUMBER}
+    number = hall.citizen.post("/cases", item="sole-trader", form=form, consents=["residence-permit"])["number"]
+    evidence = f"/cases/{number}/evidence/residence-permit"
+    assert refused(hall.citizen, evidence, action="use")["actions"] == ["withdraw"]
+    hall.citizen.post(evidence, action="withdraw")
+    assert refused(hall.citizen, evidence, action="use")["actions"] == ["consent"]
+
+    joint = f"/joint-cases/{hall.citizen.post('/joint-cases', item='birth', form=hall.example('birth'))['number']}"
+    begun = {"part": "birth-registration", "form": {}}
+    assert refused(hall.citizen, f"{joint}/actions", action="correct", **begun)["actions"] == ["withdraw"]
+    hall.citizen.post(f"{joint}/actions", action="withdraw")
+    assert refused(hall.citizen, f"{joint}/actions", action="withdraw")["actions"] == []
+
+
+@pytest.mark.slow
+def test_a_member_that_nobody_described_is_found(hall: Hall) -> None:
+    item = hall.citizen.send("GET", "/items/birth")
+    told = httpx2.Response(200, json=item.json() | {"odd": 1}, request=item.request)
+    with pytest.raises(AssertionError, match="'odd' was unexpected"):
+        hall.description.require_described(told)

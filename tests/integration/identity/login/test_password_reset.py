@@ -1,0 +1,1075 @@
+"""People get back into their accounts, and nobody else gets in."""
+
+from __future__ import annotations
+
+import base64
+import secrets
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from sqlalchemy import event, select, text
+
+from chassis.util import request_context
+from contracts.actors import Actor
+from contracts.errors import (
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    SessionEnded,
+    SignInRefused,
+    SignInTooOld,
+    TooManyAttempts,
+)
+from services.identity import store
+from services.identity.account_recovery import assisted, dispute_change, ownership_proof, password_reset, waiting_period
+from services.identity.account_recovery.leftover_access import list_remains
+from services.identity.account_recovery.tables import recoveries
+from services.identity.auth_factors import store as factor_store
+from services.identity.identifiers import store as persons
+from services.identity.identifiers.tables import identifiers
+from services.identity.keys import Keys
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.login.rate_limits import limit_sign_in
+from services.identity.mandate_requests import commands as mandate_requests
+from services.identity.mandates import commands as mandates
+from services.identity.mandates.queries import list_mandates
+from services.identity.otp import queries as code_queries
+from services.identity.otp.tables import one_time_codes
+from services.identity.persons import account_closure, contact_change, contact_claims, password_change
+from services.identity.postal_addresses import commands as postal
+from services.identity.rate_limits.device_cookies import remember
+from services.identity.rate_limits.domain import RECOVERY_ADDRESS
+from services.identity.security_notices import disputes
+from services.identity.security_notices.queries import get_security_notices
+from services.identity.security_notices.tables import security_notices
+from services.identity.sessions import push_subscriptions
+from services.identity.sessions.queries import get_session
+from services.identity.staff import commands as staff
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD, race
+from tests.support.identity.password_reset import NEW, NOTIFY, Owner
+from tests.support.servers.processes import wait_until
+
+OPERATOR = Actor("os:root", "onehall", "command-line")
+CLERK = Actor("carol", "hall", channel="hall", roles=("clerk",), scopes=("cases",))
+
+
+@pytest.fixture
+def owner(driver: Any) -> Owner:
+    return Owner(driver)
+
+
+def factors(owner: Owner) -> Any:
+    with owner.driver.database.transaction() as session:
+        return factor_store.get_factors(session, owner.subject)
+
+
+# Getting back in
+
+
+def test_who_reads_mail_and_phone_sets_a_new_password_at_once(owner):
+    secret = owner.begun()
+    assert owner.prove_phone(secret)["wait_seconds"] == 0
+    assert owner.wait(secret)["ready_at"] is None
+    cookie = owner.finish_at_once(secret)
+    assert owner.signs_in(NEW)
+    assert not owner.signs_in(PASSWORD)
+    assert cookie, "the browser is known, so that strangers' guesses do not keep it out"
+    assert owner.changes() == ["password-recovered"]
+
+
+@pytest.mark.attack("an account is taken over with one stolen mailbox or phone")
+def test_who_reads_at_one_address_waits_a_day_and_everybody_is_told(owner):
+    waits = owner.wait(owner.begun())
+    assert waits == {"ready_at": (owner.driver.now + timedelta(hours=24)).isoformat(), "way": "mail"}
+    assert [(each["change"], each["addresses"]) for each in owner.told()] == [
+        ("recovery-begun", {"mail": owner.mail, "sms": owner.phone})
+    ]
+    owner.driver.after(hours=23, minutes=59)
+    owner.run_due()
+    assert owner.changes() == ["recovery-begun"]
+    owner.driver.after(minutes=1)
+    assert owner.run_due() >= 1
+    ready, link = owner.told()[1:]
+    assert (ready["change"], ready["addresses"]) == ("recovery-ready", {"mail": owner.mail, "sms": owner.phone})
+    assert (link["change"], link["addresses"]) == ("recovery-link", {"mail": owner.mail}), (
+        "the link goes to that address alone"
+    )
+    owner.finish(link["code"])
+    assert owner.signs_in(NEW)
+
+
+@pytest.mark.parametrize("said", ["username", "mail", "phone", "number"])
+def test_one_is_found_by_whatever_one_knows(owner, said):
+    names = {"username": owner.account.username.upper(), "mail": owner.mail, "phone": owner.phone[3:]}
+    secret = owner.begin((names | {"number": owner.number})[said])
+    assert owner.prove(secret, owner.code("mail"))["way"] == "mail"
+
+
+def test_a_second_factor_that_is_shown_stays_and_nobody_waits(owner):
+    owner.add_totp()
+    secret = owner.begun()
+    assert owner.further(secret, "recovery", owner.recovery_codes[0].upper())["wait_seconds"] == 0
+    owner.finish_at_once(secret)
+    assert factors(owner).has_totp
+
+
+@pytest.mark.attack("a recovery is used to avoid the second factor")
+def test_lost_factors_go_after_the_wait_and_not_before(owner):
+    owner.add_totp()
+    secret = owner.begun()
+    shown = owner.prove_phone(secret)
+    assert (shown["wait_seconds"], shown["loses_factors"]) == (24 * 3600, True)
+    owner.wait(secret)
+    assert factors(owner).has_totp
+    owner.driver.after(hours=24)
+    owner.run_due()
+    assert factors(owner).has_totp
+    owner.finish(owner.code_of("recovery-link"))
+    assert factors(owner).is_empty
+    assert owner.signs_in(NEW)
+
+
+@pytest.mark.attack("a recovery is used to avoid the second factor")
+def test_one_address_against_a_second_factor_waits_longest(owner):
+    owner.add_totp()
+    owner.driver.after(minutes=1)
+    secret = owner.begin()
+    assert owner.prove(secret, owner.code("mail"))["wait_seconds"] == 72 * 3600
+
+
+@pytest.mark.attack("an intruder stays in the account")
+def test_the_level_stays_and_every_session_and_token_ends(owner):
+    driver = owner.driver
+    with driver.database.transaction() as session:
+        persons.raise_level(session, owner.subject, 3, "counter", "carol", driver.now)
+    driver.account = owner.account
+    driver.sign_in(owner.account)
+    tokens = driver.tokens("web")
+    secret = owner.begun()
+    owner.prove_phone(secret)
+    owner.finish_at_once(secret)
+    assert driver.userinfo(tokens["access_token"]).status == 401
+    assert driver.refresh("web", tokens["refresh_token"]).status == 400
+    with driver.database.transaction() as session:
+        assert store.get_account(session, owner.subject).assurance == 3
+        with pytest.raises(SessionEnded):
+            get_session(driver.tx(session), driver.session)
+
+
+def test_a_password_that_is_refused_uses_nothing_up(owner):
+    secret = owner.begun()
+    owner.prove_phone(secret)
+    with pytest.raises(InvalidInput):
+        owner.finish_at_once(secret, owner.account.username)
+    owner.finish_at_once(secret)
+
+
+# Keeping others out
+
+
+@pytest.mark.attack("an account is taken over with one stolen mailbox or phone")
+def test_an_attempt_that_has_to_wait_sets_no_password(owner):
+    secret = owner.begun()
+    with pytest.raises(NotFound):
+        owner.finish_at_once(secret)
+    with pytest.raises(NotFound):
+        owner.finish_at_once(owner.begin("nobody-at-all"))
+
+
+@pytest.mark.attack("a link is used twice, or at once, or while its owner stops the recovery")
+def test_a_link_is_good_once_also_for_two_at_once(owner):
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    code = owner.code_of("recovery-link")
+
+    def finish(password: str) -> str:
+        try:
+            owner.finish(code, password)
+        except NotFound:
+            return "late"
+        return password
+
+    first, second = NEW, f"{NEW} nochmal"
+    done = race(lambda: finish(first), lambda: finish(second))
+    assert done.count("late") == 1
+    assert owner.signs_in(next(each for each in done if each != "late"))
+    with pytest.raises(NotFound):
+        owner.finish(code)
+
+
+@pytest.mark.attack("a link is used twice, or at once, or while its owner stops the recovery")
+def test_of_a_finish_and_a_stop_at_once_one_wins(owner):
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    code, stop = owner.code_of("recovery-link"), owner.code_of("recovery-begun")
+
+    def finish() -> str | None:
+        try:
+            owner.finish(code)
+        except NotFound:
+            return None
+        return "finished"
+
+    finished = "finished" in race(finish, lambda: owner.refuse_code(stop))
+    assert owner.changes()[-1] == ("refused" if finished else "recovery-cancelled"), "an answer is never too late"
+    assert not owner.signs_in(NEW)
+    assert owner.signs_in(PASSWORD) != finished
+
+
+def test_who_finishes_holds_nothing_while_somebody_stops_it(owner):
+    """Somebody finishes a recovery while somebody else stops it. If each waited for a row that the other has locked,
+    the database would end one of them."""
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    code = owner.code_of("recovery-link")
+    waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
+    with ThreadPoolExecutor(1) as pool:
+        with owner.driver.database.transaction() as session:
+            waiting_period.lock(session, owner.subject)
+            finishing = pool.submit(owner.finish, code)
+            wait_until("it waits", lambda: session.execute(waits_for_me).scalar_one())
+            assert waiting_period.cancel(session, owner.subject)
+        with pytest.raises(NotFound):
+            finishing.result()
+    assert owner.signs_in(PASSWORD)
+
+
+def test_the_owner_stops_a_recovery_by_one_click_and_keeps_the_password(owner):
+    owner.wait(owner.begun())
+    assert owner.refuse("recovery-begun")["stops_only"]
+    owner.driver.after(hours=24)
+    owner.run_due()
+    assert owner.changes() == ["recovery-begun", "recovery-cancelled"]
+    assert owner.signs_in(PASSWORD)
+
+
+def test_who_signs_in_has_lost_nothing(owner):
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    code = owner.code_of("recovery-link")
+    assert owner.signs_in(PASSWORD)
+    assert owner.changes()[-1] == "recovery-cancelled"
+    with pytest.raises(NotFound):
+        owner.finish(code)
+
+
+@pytest.mark.attack("the wait is shortened by beginning again")
+def test_beginning_again_neither_shortens_nor_lengthens_the_wait(owner):
+    first = owner.wait(owner.begun())
+    owner.driver.after(hours=5)
+    assert owner.wait(owner.begun()) == first
+    assert owner.changes() == ["recovery-begun"]
+
+
+@pytest.mark.attack("by recovering the account")
+def test_a_stranger_learns_nothing_from_what_is_said(owner):
+    clerk = owner.driver.register(roles=("clerk",))
+    gone = Owner(owner.driver)
+    account_closure.close_account(owner.driver.as_call(Actor(gone.subject, "web")), PASSWORD)
+    disabled = Owner(owner.driver)
+    with owner.driver.database.transaction() as session:
+        staff.disable(owner.driver.tx(session, OPERATOR), disabled.account.username)
+    said = (
+        "nobody-at-all",
+        clerk.username,
+        disabled.account.username,
+        gone.account.username,
+        gone.mail,
+        owner.account.username,
+        new_id_number(),
+    )
+    for name in said:
+        secret = owner.begin(name)
+        with pytest.raises(InvalidInput) as wrong:
+            owner.prove(secret, "000000")
+        assert wrong.value.faults == [{"pointer": "/code", "rule": "code", "value": None}]
+        with owner.driver.database.transaction() as session, pytest.raises(NotFound):
+            ownership_proof.show(owner.driver.tx(session), secret)
+    assert owner.code("mail") is not None
+    assert gone.code("mail") is None
+    assert disabled.code("mail") is None
+
+
+@pytest.mark.attack("by recovering the account")
+def test_a_stranger_learns_nothing_from_limits_of_an_address(owner):
+    """All names in this test, except the last one, lead to the same person's address. This address gets no second code
+    within half a minute."""
+    for said in (owner.account.username, owner.mail, owner.phone, owner.number, "nobody-at-all"):
+        assert owner.begin(said)
+
+
+@pytest.mark.attack("recoveries of one name are tried again and again")
+def test_a_name_is_tried_so_often_and_the_owners_browser_gets_through(owner):
+    for _ in range(5):
+        owner.begin()
+    with pytest.raises(TooManyAttempts):
+        owner.begin(f" {owner.account.username.upper()} ")
+    owner.driver.after(minutes=1)
+    known = remember(owner.devices, None, owner.account.username, owner.driver.now)
+    assert owner.prove(owner.begin(device=known), owner.code("mail"))
+
+
+@pytest.mark.attack("recoveries use up somebody's codes")
+def test_so_many_codes_leave_some_for_signing_in(owner):
+    for _ in range(5):
+        owner.driver.after(minutes=1)
+        owner.begin()
+    with owner.driver.database.transaction() as session:
+        sent = select(one_time_codes.c.challenge).where(one_time_codes.c.subject == owner.subject)
+        assert len(session.execute(sent).all()) == 4
+
+
+@pytest.mark.attack("by recovering the account")
+def test_asking_is_the_same_work_for_somebody_staff_and_nobody(owner):
+    clerk, tx = owner.driver.register(roles=("clerk",)), []
+
+    def note(connection, cursor, statement, *rest):
+        tx.append(statement)
+
+    def ask(said):
+        tx.clear()
+        with owner.driver.database.transaction() as session:
+            event.listen(session, "before_cursor_execute", note)
+            ownership_proof.begin(owner.driver.tx(session), said, "mail", "en", None)
+            event.remove(session, "before_cursor_execute", note)
+        return list(tx)
+
+    assert ask(owner.account.username) == ask("nobody-at-all") == ask(clerk.username)
+
+
+@pytest.mark.attack("codes of a recovery are guessed")
+def test_a_code_is_guessed_five_times(owner):
+    secret = owner.begin()
+    right = owner.code("mail")
+    for wrong in range(5):
+        with pytest.raises(InvalidInput):
+            owner.prove(secret, f"{(int(right) + 1 + wrong) % 1_000_000:06}")
+    with pytest.raises(InvalidInput):
+        owner.prove(secret, right)
+
+
+@pytest.mark.attack("codes of notices are guessed")
+def test_codes_of_notices_are_guessed_a_few_times_from_one_address(owner):
+    token = request_context.address.set("203.0.113.77")
+    try:
+        for _ in range(RECOVERY_ADDRESS.burst):
+            with pytest.raises(NotFound):
+                dispute_change.refuse(owner.driver.as_call(), "2345-6789-abcd")
+        with pytest.raises(TooManyAttempts):
+            dispute_change.refuse(owner.driver.as_call(), "2345-6789-abcd")
+    finally:
+        request_context.address.reset(token)
+
+
+@pytest.mark.attack("a staff account is recovered with a stolen mailbox")
+def test_staff_do_not_recover_by_themselves(owner):
+    with owner.driver.database.transaction() as session:
+        session.execute(text("UPDATE accounts SET roles = '{clerk}' WHERE subject = :s"), {"s": owner.subject})
+    owner.begin()
+    assert owner.code("mail") is None
+
+
+# At the counter, and by an operator
+
+
+def at_counter(owner: Owner, number: str, actor: Actor | None = None) -> dict[str, str]:
+    clerk = actor or replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
+    return assisted.begin_at_counter(owner.driver.as_call(clerk), number)
+
+
+def test_a_clerk_who_has_seen_the_card_lets_nobody_wait(owner):
+    owner.add_totp()
+    handed = at_counter(owner, owner.number)
+    assert handed["name"] == "T***n"
+    assert owner.changes()[-1] == "recovery-ready"
+    owner.finish(handed["code"])
+    assert owner.signs_in(NEW)
+    assert factors(owner).is_empty
+    with pytest.raises(NotFound):
+        owner.finish(handed["code"])
+
+
+@pytest.mark.attack("somebody who is no clerk at the hall recovers an account without a wait")
+@pytest.mark.parametrize("actor", [replace(CLERK, roles=()), replace(CLERK, channel="web"), replace(CLERK, act="x")])
+def test_nobody_but_a_clerk_at_the_hall_lets_nobody_wait(owner, actor):
+    with pytest.raises(NotPermitted):
+        at_counter(owner, owner.number, actor)
+
+
+@pytest.mark.attack("a clerk recovers their own account, or one without a confirmed card")
+def test_a_clerk_does_not_recover_their_own_account_nor_one_that_is_not_confirmed(owner):
+    with pytest.raises(NotFound):
+        at_counter(owner, owner.number, replace(CLERK, subject=owner.subject))
+    with pytest.raises(NotFound):
+        at_counter(owner, new_id_number())
+
+
+@pytest.mark.attack("a clerk tries out ID numbers")
+def test_a_clerk_does_not_try_numbers_out(owner):
+    clerk = replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
+    for _ in range(20):
+        with pytest.raises(NotFound):
+            at_counter(owner, new_id_number(), clerk)
+    with pytest.raises(TooManyAttempts):
+        at_counter(owner, owner.number, clerk)
+
+
+@pytest.mark.attack("a clerk takes over many accounts")
+def test_a_clerk_hands_back_as_many_accounts_as_can_be_served(owner):
+    clerk = replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
+    for _ in range(10):
+        at_counter(owner, owner.number, clerk)
+    for number in (owner.number, new_id_number()):
+        with pytest.raises(TooManyAttempts):
+            at_counter(owner, number, clerk)
+    at_counter(owner, owner.number)
+    owner.driver.after(minutes=20)
+    at_counter(owner, owner.number, clerk)
+
+
+def test_an_operator_lets_staff_in_again_for_an_hour(owner):
+    clerk = owner.driver.register(roles=("clerk",))
+
+    def hand_over() -> str:
+        with owner.driver.database.transaction() as session:
+            return staff.begin_by_operator(owner.driver.tx(session, OPERATOR), clerk.username, loses_factors=True)
+
+    before, code = hand_over(), hand_over()
+    with pytest.raises(NotFound):
+        owner.finish(before)
+    owner.driver.after(minutes=59)
+    owner.finish(code)
+    late = hand_over()
+    owner.driver.after(hours=1)
+    with pytest.raises(NotFound):
+        owner.finish(late)
+
+
+# Signing in with a browser that was not seen before
+
+
+def test_a_sign_in_with_a_new_browser_is_told_and_one_with_a_known_is_not(owner):
+    driver = owner.driver
+
+    def sign_in(device: str | None) -> str:
+        def let(found: str) -> dict[str, Any]:
+            return by_password.sign_in(driver.as_call(), found, PASSWORD, Browser("web"))
+
+        return str(limit_sign_in(driver.as_call(), owner.account.username, PASSWORD, device, let)["device"])
+
+    known = sign_in(None)
+    assert owner.changes() == [], "the first browser is the one that registered the account"
+    sign_in(known)
+    assert owner.changes() == []
+    sign_in(None)
+    assert owner.changes() == ["new-device"]
+    assert owner.told()[0]["ways"] == "mail", "the day's text messages are kept for codes"
+
+
+# "This was not me": refusing a change
+
+
+@pytest.mark.attack("an intruder stays in the account")
+def test_a_refusal_ends_all_undoes_and_locks_the_password_until_a_recovery(owner):
+    driver = owner.driver
+    driver.account = owner.account
+    driver.sign_in(owner.account)
+    tokens = driver.tokens("web")
+    owner.add_totp()
+    driver.after(minutes=5)
+    assert owner.refuse("totp-added")["change"] == "totp-added"
+    introspected = driver.as_client("rp-test", "introspect", token=tokens["access_token"])
+    assert driver.userinfo(tokens["access_token"]).status == 401
+    assert not introspected.json.get("active")
+    assert driver.refresh("web", tokens["refresh_token"]).status == 400
+    assert factors(owner).is_empty
+    assert not owner.signs_in(PASSWORD)
+    assert owner.changes()[-1] == "refused"
+    secret = owner.begun()
+    owner.prove_phone(secret)
+    owner.finish_at_once(secret)
+    assert owner.signs_in(NEW)
+
+
+def test_a_refusal_stops_a_recovery_that_waits_and_a_sign_in_that_is_under_way(owner):
+    owner.wait(owner.begun())
+    owner.tell("new-device")
+    owner.refuse("new-device")
+    with owner.driver.database.transaction() as session:
+        assert not session.execute(select(recoveries).where(recoveries.c.subject == owner.subject)).first()
+
+
+@pytest.mark.attack("somebody signs in while the password is being removed")
+def test_a_sign_in_that_was_under_way_opens_no_session_after_a_refusal(owner):
+    owner.tell("password-changed")
+    code = owner.code_of("password-changed")
+
+    def offload(function: Any, *arguments: Any) -> Any:
+        """Run the check of the password, which succeeds. Before the sign-in ends, let the owner refuse the change."""
+        found = function(*arguments)
+        owner.refuse_code(code)
+        return found
+
+    with pytest.raises(SignInRefused):
+        by_password.sign_in(owner.driver.as_call(offload=offload), owner.account.username, PASSWORD, Browser("web"))
+
+
+class Addresses:
+    """The pages on which a person who is signed in changes their own phone number or email address."""
+
+    def __init__(self, owner: Owner) -> None:
+        self.owner, self.driver = owner, owner.driver
+        self.driver.account = owner.account
+        self.driver.sign_in(owner.account)
+
+    def begin(self, kind: str, said: str) -> str:
+        with self.driver.database.transaction() as session:
+            return contact_change.begin(self.driver.tx(session), self.driver.session, kind, said)
+
+    def finish(self, challenge: str, code: str) -> None:
+        contact_change.finish(self.driver.as_call(), self.driver.session, challenge, code)
+
+    def change(self, kind: str, said: str) -> None:
+        self.finish(self.begin(kind, said), self.owner.code("mail" if kind == "email" else "sms") or "")
+
+    def known(self, kind: str) -> str | None:
+        with self.driver.database.transaction() as session:
+            found = persons.get_address(session, self.driver.vault, self.owner.subject, kind)
+        return found.value if found else None
+
+
+@pytest.mark.attack("the address is changed, so that the owner gets no notice")
+def test_an_address_that_was_changed_comes_back_and_was_told_at_both(owner):
+    mine, thief = Addresses(owner), f"{secrets.token_hex(6)}@example.org"
+    mine.change("email", thief)
+    assert mine.known("email") == thief
+    assert owner.told()[-1]["addresses"] == {"mail": thief, "mail-former": owner.mail, "sms": owner.phone}
+    owner.refuse("email-changed")
+    assert mine.known("email") == owner.mail
+
+
+def test_an_address_of_another_account_is_told_so_and_not_added(owner):
+    relative, mine = Owner(owner.driver), Addresses(owner)
+    challenge = mine.begin("phone", relative.phone)
+    with owner.driver.database.transaction() as session:
+        tx = owner.driver.tx(session, NOTIFY)
+        assert code_queries.get_codes(tx, [challenge]) == {}
+        assert contact_claims.answer_claims(tx, [challenge])[challenge]["address"] == relative.phone
+    with pytest.raises(InvalidInput):
+        mine.finish(challenge, "123456")
+    owner.driver.after(minutes=1)
+    assert owner.code("sms") is None
+    mine.begin("phone", owner.phone)
+    assert owner.code("sms"), "the phone number belongs to the same account"
+
+
+@pytest.mark.attack("an intruder makes several changes, and the owner refuses one")
+def test_what_came_after_a_refused_change_is_undone_with_it(owner):
+    mine = Addresses(owner)
+    mine.change("email", f"{secrets.token_hex(6)}@example.org")
+    first = owner.code_of("email-changed")
+    for step in ("phone", "email"):
+        owner.driver.after(minutes=1)
+        said = f"+86136{secrets.randbelow(10**8):08}" if step == "phone" else f"{secrets.token_hex(6)}@example.org"
+        mine.change(step, said)
+    owner.driver.after(minutes=1)
+    owner.add_totp()
+    assert owner.refuse_code(first)
+    assert (mine.known("email"), mine.known("phone"), factors(owner).is_empty) == (owner.mail, owner.phone, True)
+    assert owner.told()[-1]["addresses"]["mail"], "the owner is told of the refusal"
+
+
+@pytest.mark.attack("an intruder comes back with a passkey that they added")
+def test_a_factor_that_was_added_before_a_refused_change_lets_nobody_back_in(owner):
+    owner.add_totp()
+    owner.driver.after(days=1)
+    owner.tell("new-device")
+    row = {"id": secrets.token_hex(8), "subject": owner.subject, "name": "", "public_key": b"", "sign_count": 0}
+    with owner.driver.database.transaction() as session:
+        added = {"is_backed_up": False, "transports": [], "added_at": owner.driver.now}
+        assert factor_store.add_passkey(session, row | added)
+    owner.tell("passkey-added")
+    owner.driver.after(hours=1)
+    owner.tell("password-changed")
+    owner.refuse("password-changed")
+    assert factors(owner).is_empty
+
+
+@pytest.mark.attack("an intruder has let their own account act for the owner")
+def test_who_was_let_act_for_the_owner_lately_is_so_no_more_after_a_refusal(owner):
+    driver = owner.driver
+
+    def give(item: str) -> None:
+        until = f"{driver.now + timedelta(days=30):%Y-%m-%d}"
+        actor, named = Actor(owner.subject, "web"), driver.register().username
+        with driver.database.transaction() as session:
+            mandates.grant(driver.tx(session, actor), named, item=item, number=None, until=until)
+
+    give("long-ago")
+    driver.after(days=8)
+    give("before")
+    driver.after(hours=1)
+    owner.tell("password-changed")
+    give("after")
+    driver.after(hours=1)
+    owner.refuse("password-changed")
+    with driver.database.transaction() as session:
+        given = list_mandates(driver.tx(session, Actor(owner.subject, "web")))["given"]
+    assert {each["item"]: each["ended_by"] for each in given} == {
+        "after": "not-me",
+        "before": "not-me",
+        "long-ago": None,
+    }
+
+
+@pytest.mark.attack("a thief agrees to that in the account, and goes to the counter after the owner has objected")
+def test_what_a_thief_has_agreed_to_is_no_clerks_to_confirm(owner):
+    driver, thief = owner.driver, owner.driver.register()
+
+    def do(command, subject, *args, **how):
+        with driver.database.transaction() as session:
+            return command(driver.tx(session, Actor(subject, "web", **how)), *args)
+
+    owner.tell("password-changed")
+    request = do(mandate_requests.ask, thief.subject, owner.phone, None, "en")
+    do(mandate_requests.agree, owner.subject, request)
+    owner.refuse("password-changed")
+    with pytest.raises(NotFound):
+        do(mandate_requests.confirm, thief.subject, request, channel="hall", act="clerk-1")
+
+
+@pytest.mark.attack("with a stolen mailbox the second factor is refused, to wait less")
+@pytest.mark.parametrize("days", [0, 6])
+def test_a_stolen_mailbox_waits_no_shorter_for_having_refused_the_second_factor(owner, days):
+    owner.add_totp()
+    owner.driver.after(days=days)
+    owner.refuse("totp-added")
+    owner.driver.after(days=2 if days else 0, minutes=1)
+    secret = owner.begun()
+    assert attempts_shown(owner, secret)["wait_seconds"] == 72 * 3600
+    assert owner.prove_phone(secret)["wait_seconds"] == 0
+    owner.driver.after(days=7)
+    assert attempts_shown(owner, owner.begun())["wait_seconds"] == 24 * 3600
+
+
+def attempts_shown(owner: Owner, secret: str) -> dict[str, Any]:
+    with owner.driver.database.transaction() as session:
+        return ownership_proof.show(owner.driver.tx(session), secret)
+
+
+@pytest.mark.attack("somebody registers another person's address as their own")
+def test_an_address_is_proved_before_it_is_taken_and_never_anothers(owner):
+    mine, other = Addresses(owner), Owner(owner.driver)
+    challenge = mine.begin("phone", f"+86136{secrets.randbelow(10**8):08}")
+    with pytest.raises(InvalidInput):
+        mine.finish(challenge, "000000")
+    owner.driver.after(minutes=1)
+    challenge = mine.begin("email", other.mail)
+    assert other.code("mail") is None
+    with pytest.raises(InvalidInput):
+        mine.finish(challenge, "000000")
+    assert (mine.known("email"), mine.known("phone")) == (owner.mail, owner.phone)
+    with pytest.raises(InvalidInput):
+        mine.begin("email", "no address")
+    owner.driver.after(minutes=16)
+    with pytest.raises(SignInTooOld):
+        mine.begin("phone", owner.phone)
+
+
+@pytest.mark.attack("the address is changed, so that the owner gets no notice")
+def test_who_changes_an_address_afterwards_does_not_take_the_notice_away(owner):
+    owner.tell("totp-added")
+    with owner.driver.database.transaction() as session:
+        session.execute(identifiers.delete().where(identifiers.c.subject == owner.subject))
+    assert owner.told()[-1]["addresses"] == {"mail": owner.mail, "sms": owner.phone}
+
+
+@pytest.mark.attack("codes of notices are replayed, or read in the database")
+def test_a_code_is_good_once_a_week_long_and_is_not_in_the_database(owner):
+    owner.tell("password-changed")
+    code = owner.code_of("password-changed")
+    with owner.driver.database.transaction() as session:
+        kept = str(session.execute(select(security_notices).where(security_notices.c.subject == owner.subject)).all())
+    assert code not in kept
+    assert code.replace("-", "") not in kept
+    done = race(*[lambda: owner.refuse_code(code)] * 3)
+    assert sorted(done) == [False, False, True]
+    owner.tell("totp-removed")
+    late = owner.code_of("totp-removed")
+    owner.driver.after(days=7)
+    assert not owner.refuse_code(late)
+
+
+@pytest.mark.attack("a program that scans emails opens the link")
+def test_a_look_at_a_notice_changes_nothing(owner):
+    owner.tell("password-changed")
+    code = owner.code_of("password-changed")
+    for _ in range(3):
+        assert dispute_change.get_notice(owner.driver.as_call(), code)["change"] == "password-changed"
+    assert owner.signs_in(PASSWORD)
+
+
+def test_what_sets_a_password_refuses_nothing_and_the_other_way_round(owner):
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    with pytest.raises(NotFound):
+        owner.finish(owner.code_of("recovery-begun"))
+    with pytest.raises(NotFound):
+        owner.refuse("recovery-link")
+
+
+def test_notices_are_told_to_the_program_that_sends_alone(owner):
+    alert = owner.tell("totp-added")
+    for actor in (Actor(owner.subject, "web", scopes=("codes",)), replace(NOTIFY, scopes=("contacts",))):
+        with owner.driver.database.transaction() as session, pytest.raises(NotPermitted):
+            get_security_notices(owner.driver.tx(session, actor), [alert])
+
+
+def test_codes_survive_a_change_of_the_key(owner):
+    owner.tell("totp-added")
+    code = owner.code_of("totp-added")
+    new = Keys(base64.urlsafe_b64encode(b"n" * 32).decode(), COOKIE_KEY)
+    found = dispute_change.get_notice(owner.driver.as_call(keys=new), code)
+    assert found["change"] == "totp-added"
+
+
+# Disputes: an honest owner and somebody with an old phone both say that the account is theirs
+
+
+class Disputed:
+    """An account whose phone number was changed. Whoever has the old phone has then answered "this was not me"."""
+
+    def __init__(self, owner: Owner) -> None:
+        self.owner, self.old = owner, owner.phone
+        self.new = f"+86136{secrets.randbelow(10**8):08}"
+        self.addresses = Addresses(owner)
+        self.addresses.change("phone", self.new)
+        owner.driver.after(minutes=1)
+        owner.refuse("phone-changed")
+
+    def is_told(self, change: str) -> bool:
+        """Return whether the notice about this change went to the phone number that the account has lost."""
+        told = [each for each in self.owner.told() if each["change"] == change][-1]
+        return told["addresses"].get("sms-displaced") == self.new and "sms-displaced" in told["ways"].split()
+
+
+@pytest.fixture
+def disputed(owner: Owner) -> Disputed:
+    return Disputed(owner)
+
+
+@pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
+def test_who_has_the_old_phone_takes_the_account_back_only_slowly_and_the_new_phone_hears_of_it(owner, disputed):
+    assert disputed.addresses.known("phone") == disputed.old
+    assert disputed.is_told("refused")
+    secret = owner.begun("sms")
+    shown = owner.further(secret, "mail", sent_to_mail(owner, secret))
+    assert shown["wait_seconds"] == 72 * 3600, "a lost phone shows emails, too"
+    owner.wait(secret)
+    assert disputed.is_told("recovery-begun")
+    assert owner.refuse("recovery-begun")["stops_only"], "the code went to the new phone, too"
+    assert disputed.is_told("recovery-cancelled")
+    owner.driver.after(hours=72)
+    owner.run_due()
+    assert "recovery-link" not in owner.changes()
+
+
+def sent_to_mail(owner: Owner, secret: str) -> str:
+    with owner.driver.database.transaction() as session:
+        ownership_proof.send_other(owner.driver.tx(session), secret)
+    return owner.code("mail") or ""
+
+
+def test_the_new_phone_is_told_for_as_long_as_the_account_is_locked(owner, disputed):
+    owner.driver.after(days=60)
+    assert owner.wait(owner.begun())["ready_at"] == (owner.driver.now + timedelta(hours=72)).isoformat()
+    assert disputed.is_told("recovery-begun")
+
+
+@pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
+def test_after_both_have_objected_only_the_identity_card_helps(owner, disputed):
+    assert owner.refuse("refused")["needs_card"]
+    secret = owner.begun()
+    assert attempts_shown(owner, secret)["needs_card"]
+    with pytest.raises(NotFound):
+        owner.wait(secret)
+    handed = at_counter(owner, owner.number)
+    assert owner.refuse("recovery-ready")["is_by_card"]
+    owner.tell("new-device")
+    old = owner.code_of("new-device")
+    owner.finish(handed["code"])
+    assert owner.signs_in(NEW)
+    assert not owner.refuse_code(old), "nobody locks the account again with an old message"
+    assert not attempts_shown(owner, owner.begun())["needs_card"]
+
+
+def test_who_gets_in_after_the_long_wait_can_still_be_refused_for_a_week(owner, disputed):
+    owner.wait(owner.begun())
+    owner.driver.after(hours=72)
+    owner.run_due()
+    owner.finish(owner.code_of("recovery-link"))
+    assert disputed.is_told("password-recovered")
+    owner.refuse("password-recovered")
+    assert not owner.signs_in(NEW)
+    assert disputed.is_told("refused")
+
+
+def test_an_address_that_a_thief_has_added_goes_when_the_owner_says_so(owner):
+    with owner.driver.database.transaction() as session:
+        session.execute(
+            identifiers.delete().where(identifiers.c.subject == owner.subject, identifiers.c.kind == "phone")
+        )
+    mine = Addresses(owner)
+    mine.change("phone", f"+86136{secrets.randbelow(10**8):08}")
+    owner.refuse("phone-changed")
+    assert mine.known("phone") is None
+
+
+@pytest.mark.attack("the owner answers only when the thief has set a new password")
+def test_an_answer_to_an_old_message_is_not_too_late_for_a_recovery_that_has_ended(owner):
+    """The owner answers the first message, which says that a recovery has begun. By then a thief has finished it."""
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    owner.finish(owner.code_of("recovery-link"))
+    assert not owner.refuse("recovery-begun")["stops_only"]
+    assert not owner.signs_in(NEW)
+
+
+def recovers_by(owner: Owner, way: str) -> None:
+    """Recover the account with the codes of one address, after the long wait."""
+    owner.wait(owner.begun(way))
+    owner.driver.after(hours=72)
+    owner.run_due()
+    owner.finish(owner.code_of("recovery-link"))
+
+
+@pytest.mark.attack("the owner answers only when the thief has set a new password")
+def test_an_objection_is_not_too_late_for_a_thief_who_is_already_in(owner, disputed):
+    """The owner first reads the oldest message, which says that somebody has locked the account."""
+    recovers_by(owner, "sms")
+    answered = owner.refuse("refused")
+    assert (answered["stops_only"], answered["needs_card"]) == (False, True)
+    assert not owner.signs_in(NEW)
+    owner.driver.after(days=60)
+    assert attempts_shown(owner, owner.begun())["needs_card"]
+
+
+def test_who_can_prove_everything_is_also_sent_to_the_counter(owner):
+    owner.wait(owner.begun())
+    owner.refuse("recovery-begun")
+    owner.refuse("recovery-cancelled")
+    secret = owner.begun("sms")
+    shown = owner.further(secret, "mail", sent_to_mail(owner, secret))
+    assert shown["needs_card"]
+    assert shown["wait_seconds"], "the page would otherwise ask for a new password, and refuse it"
+
+
+@pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
+def test_a_lost_phone_that_the_owner_has_removed_comes_back_only_slowly(owner):
+    owner.wait(owner.begun())
+    owner.driver.after(hours=24)
+    owner.run_due()
+    password_reset.finish_link(owner.driver.as_call(), owner.code_of("recovery-link"), NEW, None, ["phone"])
+    assert owner.refuse("phone-changed")["wait_seconds"] == 72 * 3600
+    for days in (0, 30):
+        owner.driver.after(days=days)
+        secret = owner.begun("sms")
+        shown = owner.further(secret, "mail", sent_to_mail(owner, secret))
+        assert shown["wait_seconds"] == 72 * 3600, "whoever has the phone reads its emails, too"
+
+
+def test_a_thief_who_changes_the_number_again_does_not_silence_the_owner(owner):
+    mine, old = Addresses(owner), owner.phone
+    new, thiefs = (f"+86136{secrets.randbelow(10**8):08}" for _ in range(2))
+    mine.change("phone", new)
+    refuse = owner.code_of("phone-changed")
+    for number in (thiefs, old):
+        owner.driver.after(minutes=1)
+        mine.change("phone", number)
+    assert owner.refuse_code(refuse)
+    told = owner.told()[-1]["addresses"]
+    assert told == {"mail": owner.mail, "sms": old, "sms-displaced": thiefs, "sms-former": new}
+
+
+def test_a_code_to_a_former_address_proves_nothing(owner):
+    mine, before = Addresses(owner), request_context.browser.set("a browser")
+    try:
+        owner.begin()
+        code = owner.code("mail")
+        owner.driver.after(minutes=1)
+        mine.change("email", f"{secrets.token_hex(6)}@example.org")
+        secret = owner.begin()
+        with pytest.raises(InvalidInput):
+            owner.prove(secret, code)
+    finally:
+        request_context.browser.reset(before)
+
+
+def test_objections_are_not_answered_from_inside_the_account(owner):
+    mine = Addresses(owner)
+    notice = owner.tell("recovery-cancelled")
+    with owner.driver.database.transaction() as session, pytest.raises(NotFound):
+        dispute_change.refuse_own(owner.driver.tx(session), mine.driver.session, notice)
+
+
+def test_who_answers_holds_nothing_while_a_clerk_ends_the_dispute(owner, disputed):
+    code = owner.code_of("refused")
+    waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
+    with ThreadPoolExecutor(1) as pool:
+        with owner.driver.database.transaction() as session:
+            waiting_period.lock(session, owner.subject)
+            answering = pool.submit(owner.refuse_code, code)
+            wait_until("it waits", lambda: session.execute(waits_for_me).scalar_one())
+            disputes.settle(session, owner.subject, owner.driver.now, by_card=True)
+        assert not answering.result()
+
+
+def test_who_signs_in_or_answers_again_does_not_keep_the_owner_from_the_counter(owner):
+    handed = at_counter(owner, owner.number)
+    assert owner.signs_in(PASSWORD)
+    owner.refuse("recovery-ready")
+    with pytest.raises(NotFound):
+        owner.finish(handed["code"])
+    handed = at_counter(owner, owner.number)
+    assert owner.refuse("recovery-ready")["is_by_card"], "a second answer stops nothing"
+    owner.finish(handed["code"])
+
+
+# Recoveries that were begun before something else happened
+
+
+def change_password(owner: Owner) -> None:
+    driver = owner.driver
+    driver.account = owner.account
+    password_change.change_password(driver.as_call(), driver.session, PASSWORD, f"{NEW} am Abend")
+
+
+def test_a_new_password_stops_a_recovery_and_an_attempt(owner):
+    Addresses(owner)
+    owner.wait(owner.begun())
+    secret = owner.begun("sms")
+    owner.further(secret, "mail", sent_to_mail(owner, secret))
+    change_password(owner)
+    assert "recovery-cancelled" in owner.changes()
+    with pytest.raises(NotFound):
+        owner.finish_at_once(secret)
+    owner.driver.after(hours=24)
+    owner.run_due()
+    assert "recovery-link" not in owner.changes()
+
+
+def test_a_new_address_gets_no_link_of_a_recovery_by_the_old_one(owner):
+    mine = Addresses(owner)
+    owner.wait(owner.begun())
+    owner.driver.after(minutes=1)
+    mine.change("email", f"{secrets.token_hex(6)}@example.org")
+    owner.driver.after(hours=24)
+    owner.run_due()
+    assert "recovery-link" not in owner.changes()
+
+
+@pytest.mark.parametrize("when", ["before the link", "after the link", "at the counter", "at once"])
+def test_a_recovery_of_a_citizen_opens_no_account_of_staff(owner, when):
+    finish, proof = owner.finish, ""
+    if when == "at once":
+        finish, proof = owner.finish_at_once, owner.begun()
+        owner.prove_phone(proof)
+    elif when == "at the counter":
+        proof = at_counter(owner, owner.number)["code"]
+    else:
+        owner.wait(owner.begun())
+        owner.driver.after(hours=24)
+        if when == "after the link":
+            owner.run_due()
+            proof = owner.code_of("recovery-link")
+    with owner.driver.database.transaction() as session:
+        staff.grant(owner.driver.tx(session, OPERATOR), owner.account.username, ["clerk"])
+    if when == "before the link":
+        owner.run_due()
+        assert "recovery-link" not in owner.changes()
+        return
+    with pytest.raises(NotFound):
+        finish(proof)
+    assert owner.signs_in(PASSWORD)
+
+
+# What somebody else may have set up stays only if the owner knows it
+
+
+def set_up_by_a_thief(owner: Owner) -> None:
+    """Add to the account what would let a thief act for the owner, read their messages, or come back."""
+    driver, subject = owner.driver, owner.subject
+    Addresses(owner).change("email", f"{secrets.token_hex(6)}@example.org")
+    until = f"{driver.now + timedelta(days=300):%Y-%m-%d}"
+    with driver.database.transaction() as session:
+        tx = driver.tx(session, Actor(subject, "web"))
+        chat = {"endpoint": f"openid-{secrets.token_hex(8)}"}
+        push_subscriptions.add_endpoint(tx, driver.session, "wechat", chat, "WeChat")
+        mandates.grant(tx, driver.register().username, item="elderly-card", number=None, until=until)
+        home = {"addressee": "王五", "postal_code": "638500", "region": "四川省广安市", "street": "思源大道1号"}
+        postal.set_address(tx, home)
+        row = {"id": secrets.token_hex(8), "subject": subject, "name": "mine", "public_key": b"", "sign_count": 0}
+        factor_store.add_passkey(session, row | {"is_backed_up": False, "transports": [], "added_at": driver.now})
+        session.execute(
+            text(
+                "INSERT INTO consents (subject, client_id, scopes, given_at) VALUES (:s, 'rp-test', '{openid}', now())"
+            ),
+            {"s": subject},
+        )
+    driver.after(days=30)
+
+
+def left_in(owner: Owner) -> set[str]:
+    with owner.driver.database.transaction() as session:
+        found = list_remains(owner.driver.tx(session), owner.subject, (), keeps_factors=True)
+    return {each["kind"] for each in found}
+
+
+@pytest.mark.parametrize("knows_it", [True, False])
+def test_who_comes_back_says_what_is_not_theirs(owner, knows_it):
+    set_up_by_a_thief(owner)
+    owner.add_totp()
+    secret = owner.begun("sms")
+    known = owner.further(secret, "recovery", owner.recovery_codes[0])
+    kinds = {"email", "passkey", "totp", "mandate", "chat", "letters"}
+    assert {each["kind"] for each in known["remains"]} == kinds, "the phone and the recovery codes are proved"
+    ended = [] if knows_it else [each["id"] for each in known["remains"] if each["kind"] != "totp"]
+    password_reset.finish_attempt(owner.driver.as_call(), secret, NEW, None, ended)
+    assert left_in(owner) - {"phone", "recovery"} == (kinds if knows_it else {"totp"})
+    with owner.driver.database.transaction() as session:
+        consents = session.execute(text("SELECT 1 FROM consents WHERE subject = :s"), {"s": owner.subject}).all()
+    assert consents == [], "no program gets in again without asking"
+
+
+def test_an_address_that_is_said_to_be_a_strangers_can_object_unless_a_clerk_has_seen_the_card(owner):
+    driver = owner.driver
+    owner.wait(owner.begun("sms"))
+    driver.after(hours=24)
+    owner.run_due()
+    code = owner.code_of("recovery-link")
+    assert {each["id"] for each in password_reset.open_link(driver.as_call(), code)["remains"]} == {"email"}
+    password_reset.finish_link(driver.as_call(), code, NEW, None, ["email", "phone", "mandate x"])
+    assert owner.told()[-2]["addresses"] == {"mail-former": owner.mail, "sms": owner.phone}
+    assert "phone" in left_in(owner), "nobody removes what they have proved"
+
+    handed = at_counter(owner, owner.number)
+    password_reset.finish_link(driver.as_call(), handed["code"], f"{NEW} am Abend", None, ["phone"])
+    assert owner.told()[-1]["addresses"] == {}
+    assert owner.signs_in(f"{NEW} am Abend")
+
+
+def test_a_disputed_address_goes_at_the_counter_unless_the_owner_keeps_it(owner, disputed):
+    code = at_counter(owner, owner.number)["code"]
+    remains = password_reset.open_link(owner.driver.as_call(), code)["remains"]
+    assert {each["kind"]: each["is_doubtful"] for each in remains} == {"phone": True, "email": False}

@@ -1,0 +1,130 @@
+"""A filing, its mail and a login need few statements of `identity`, because everybody waits for them."""
+
+from __future__ import annotations
+
+import secrets
+
+import pytest
+
+from contracts.actors import Actor
+from services.identity.identifiers import store as persons
+from services.identity.identifiers.domain import PHONE, Particulars
+from services.identity.notices import store as notices
+from services.identity.persons.contacts import get_contacts
+from services.identity.persons.prefill_facts import get_known_facts, list_known_facts
+from services.identity.postal_addresses import commands as postal
+from services.identity.sessions.queries import get_session
+from services.identity.upstreams import login_buttons
+from services.identity.web_sessions.commands import save_web_session, use_web_session
+from tests.support.checks.sql_counter import counting
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.oauth_driver import mail_of, returned
+
+NOTIFY = Actor("notify", "notify", scopes=("contacts",))
+ADDRESS = {
+    "addressee": "Erika Mustermann",
+    "street": "Heidestraße 17",
+    "region": "Köln",
+    "postal_code": "51147",
+    "country": "DE",
+}
+
+
+def known_facts(driver, actor=None):
+    with driver.database.transaction() as session:
+        return get_known_facts(driver.tx(session, actor))
+
+
+def contacts(driver, subjects):
+    with driver.database.transaction() as session:
+        return get_contacts(driver.tx(session, NOTIFY), subjects)
+
+
+def test_only_what_is_confirmed_is_known_of_a_person(signed_in):
+    subject, number = signed_in.account.subject, new_id_number()
+    said = {"name": "Test Person", "is_name_confirmed": False, "documents": [], "phone": None, "email": None}
+    assert known_facts(signed_in) == said | {"postal_address": None, "language": "zh-Hans"}
+    phone = f"+86136{secrets.randbelow(10**8):08}"
+    with signed_in.database.transaction() as session:
+        persons.save(session, signed_in.vault, subject, Particulars(number), signed_in.now)
+        persons.save(session, signed_in.vault, subject, Particulars(phone=phone))
+        postal.set_address(signed_in.tx(session), ADDRESS)
+    known = known_facts(signed_in)
+    assert (known["is_name_confirmed"], known["documents"], known[PHONE]) == (True, [["id_number", number]], None)
+    assert known["postal_address"] == ADDRESS
+
+
+def test_nothing_is_known_of_a_program(driver):
+    assert known_facts(driver, NOTIFY) is None
+
+
+@pytest.mark.parametrize("count", [1, 20])
+def test_filings_ask_for_what_is_known_with_one_statement(driver, count):
+    accounts = [driver.register() for _ in range(count)]
+    actors = [*(Actor(account.subject, "web") for account in accounts), NOTIFY, Actor(accounts[0].subject, "app")]
+    with counting(driver.database) as statements, driver.database.transaction() as session:
+        known = list_known_facts(driver.tx(session), actors)
+    assert len(statements) == 1
+    names = [account.name for account in accounts]
+    assert [facts and facts["name"] for facts in known] == [*names, None, names[0]]
+
+
+@pytest.mark.parametrize("count", [1, 20])
+def test_a_mail_asks_for_its_address_with_one_statement_once_the_look_of_the_day_is_noted(driver, count):
+    accounts = [driver.register() for _ in range(count)]
+    subjects = [account.subject for account in accounts]
+    contacts(driver, subjects[1:])
+    with counting(driver.database) as statements:
+        contacts(driver, subjects)
+    assert len(statements) == 3, "the first account has no entry for today yet"
+    with counting(driver.database) as statements:
+        found = contacts(driver, subjects)
+    assert len(statements) == 1
+    assert [found[account.subject]["email"] for account in accounts] == [mail_of(account) for account in accounts]
+
+
+def test_who_the_visitor_is_takes_two_statements_and_for_a_program_one(signed_in):
+    """The second statement finds for whom the person may act, and who asks them for permission. So pages can show this
+    without another call."""
+    with signed_in.database.transaction() as session:
+        secret = save_web_session(signed_in.provider(session), "web", signed_in.tokens("web"))
+    for most, ask in (
+        (2, lambda session: use_web_session(signed_in.provider(session), secret)),
+        (1, lambda session: get_session(signed_in.tx(session), signed_in.session)),
+    ):
+        with counting(signed_in.database) as statements, signed_in.database.transaction() as session:
+            assert ask(session)["name"] == signed_in.account.name
+        assert len(statements) == most
+
+
+def test_upstreams_cost_no_statement(driver):
+    """A timer counts the logout notices that wait. The same statement reads the upstreams, and the sign-in page knows
+    them from then on."""
+    with counting(driver.database) as statements, driver.database.transaction() as session:
+        login_buttons.know(notices.look(session).upstreams)
+    assert len(statements) == 1
+    with counting(driver.database) as statements:
+        assert driver.authorize("web")["page"] == "login"
+    assert [each for each in statements if "upstream" in each] == []
+
+
+def test_a_stranger_logs_somebody_in_who_is_signed_in_with_few_statements(signed_in):
+    """The test sends the five requests of a program that knows only the issuer's address."""
+    client = "rp-test"
+    assert signed_in.userinfo(signed_in.tokens(client)["access_token"]).status == 200
+    made = {}
+
+    def ask(name, request):
+        with counting(signed_in.database) as statements:
+            answer = request()
+        # leave out the keys, which the service reads once a second and not for each request (`KeyRing`)
+        made[name] = sum("signing_keys" not in statement for statement in statements)
+        return answer
+
+    ask("configuration", lambda: signed_in.call("configuration", "", "GET"))
+    code = returned(ask("authorize", lambda: signed_in.authorize(client)))["code"]
+    tokens = ask("token", lambda: signed_in.exchange(client, code)).json
+    ask("jwks", lambda: signed_in.call("jwks", "", "GET"))
+    told = ask("userinfo", lambda: signed_in.userinfo(tokens["access_token"])).json
+    assert told["email"] == mail_of(signed_in.account)
+    assert made == {"configuration": 0, "authorize": 4, "token": 5, "jwks": 0, "userinfo": 4}

@@ -1,0 +1,429 @@
+"""Limits: attackers are locked out, the citizen's own browser is not, and a stranger learns nothing from a refusal."""
+
+from __future__ import annotations
+
+import contextvars
+import secrets
+from contextlib import contextmanager
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.rate_limits import subscriber
+from chassis.util import request_context
+from contracts.actors import Actor
+from contracts.errors import SignInRefused, TooManyAttempts
+from services.identity import demo, password_hashing
+from services.identity.encryption import Seal
+from services.identity.keys import LimitKeys
+from services.identity.login import by_password
+from services.identity.login.browser_session import Browser
+from services.identity.login.rate_limits import limit_sign_in
+from services.identity.otp import commands as codes
+from services.identity.otp.domain import Recipient
+from services.identity.otp.queries import get_codes
+from services.identity.rate_limits import store
+from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, find_device, remember
+from services.identity.rate_limits.domain import (
+    CLIENT,
+    CODES_ADDRESS,
+    PROTOCOL_ADDRESS,
+    SIGN_IN_ACCOUNT,
+    SIGN_IN_ADDRESS,
+    SIGN_IN_DEVICE,
+    Rule,
+)
+from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD, basic, race
+
+THREE = Rule("sign-in-account", 3, timedelta(minutes=1))
+KEYS = LimitKeys(COOKIE_KEY)
+
+
+@contextmanager
+def calling_from(address: str | None):
+    token = request_context.address.set(address)
+    yield
+    request_context.address.reset(token)
+
+
+@pytest.fixture(autouse=True)
+def address():
+    """Let each test call from another network, because limits count by address."""
+    with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
+        yield request_context.address.get()
+
+
+class Door:
+    """Signs people in as the service does. It records each hash of a password that is computed."""
+
+    def __init__(self, driver: Any) -> None:
+        self.driver = driver
+        self.tx: list[Any] = []
+
+    def offload(self, function: Any, *arguments: Any) -> Any:
+        self.tx.append(function)
+        return function(*arguments)
+
+    def sign_in(self, username: str, password: str = PASSWORD, device: str | None = None) -> dict[str, Any]:
+        self.tx.clear()
+
+        call = self.driver.as_call(offload=self.offload)
+
+        def sign_in(found: str) -> dict[str, Any]:
+            return by_password.sign_in(call, found, password, Browser("web", request="/"))
+
+        return limit_sign_in(call, username, password, device, sign_in)
+
+    def is_let(self, username: str, password: str = PASSWORD, device: str | None = None) -> bool:
+        try:
+            self.sign_in(username, password, device)
+        except SignInRefused:
+            return False
+        return True
+
+    def exhaust(self, username: str, tries: int = SIGN_IN_ACCOUNT.burst) -> None:
+        """Enter wrong passwords for this user name until its tries are used up. Each comes from another network, so
+        that no address reaches its limit."""
+        for number in range(tries):
+            with calling_from(f"198.51.100.{number}"):
+                assert not self.is_let(username, "wrong")
+
+
+@pytest.fixture
+def door(driver: Any) -> Door:
+    return Door(driver)
+
+
+@pytest.fixture
+def name(driver: Any) -> str:
+    return driver.register().username
+
+
+def take(driver: Any, *buckets: store.Bucket) -> frozenset[Rule]:
+    with driver.database.transaction() as session:
+        return store.take(session, buckets, driver.now)
+
+
+def spend(driver: Any, rule: Rule, but: int = 0) -> None:
+    """Use up the tries that a rule allows to the present address. `but` says how many are left."""
+    [bucket] = KEYS.of_address(rule)
+    row = {"rule": rule.name, "key_hash": bucket.key_hash, "full_at": driver.now + rule.refill * (rule.burst - but)}
+    with driver.database.transaction() as session:
+        session.execute(text("DELETE FROM rate_limits WHERE rule = :rule AND key_hash = :key_hash"), row)
+        session.execute(text("INSERT INTO rate_limits VALUES (:rule, :key_hash, :full_at)"), row)
+
+
+def test_a_bucket_gives_its_burst_and_then_one_each_refill(driver):
+    bucket = store.Bucket(THREE, secrets.token_hex())
+    assert [take(driver, bucket) for _ in range(3)] == [frozenset()] * 3
+    assert take(driver, bucket) == {THREE}
+    driver.after(minutes=1)
+    assert take(driver, bucket) == frozenset()
+    assert take(driver, bucket) == {THREE}
+    driver.after(minutes=3)
+    assert [take(driver, bucket) for _ in range(4)] == [frozenset()] * 3 + [{THREE}]
+
+
+def test_tries_that_were_counted_while_a_clock_was_hours_ahead_hold_nobody_up(driver):
+    bucket = store.Bucket(THREE, secrets.token_hex())
+    driver.after(hours=8)
+    assert [take(driver, bucket) for _ in range(4)] == [frozenset()] * 3 + [{THREE}]
+    driver.after(hours=-8)
+    with driver.database.transaction() as session:
+        assert store.spent(session, [bucket], driver.now) == frozenset()
+    assert [take(driver, bucket) for _ in range(4)] == [frozenset()] * 3 + [{THREE}]
+
+
+def test_a_try_that_is_put_back_counts_no_more(driver):
+    bucket = store.Bucket(THREE, secrets.token_hex())
+    for _ in range(5):
+        assert take(driver, bucket) == frozenset()
+        with driver.database.transaction() as session:
+            store.put_back(session, [bucket])
+
+
+@pytest.mark.slow
+def test_a_person_signs_in_in_several_browsers_at_the_same_moment(driver, name):
+    """All of the browsers take tries from the same address and account, and give them back. None waits for ever."""
+
+    def sign_in():
+        with calling_from("198.51.100.7"):
+            return limit_sign_in(driver.as_call(), name, PASSWORD, None, lambda found: {"pending": found})
+
+    for _ in range(20):
+        assert race(*[sign_in] * 4) == [{"pending": name}] * 4
+
+
+@pytest.mark.attack("guesses are sent at once, before they are counted")
+def test_tries_at_once_are_no_more_than_the_burst(driver):
+    bucket = store.Bucket(THREE, secrets.token_hex())
+    answers = race(*[lambda: take(driver, bucket)] * 8)
+    assert answers.count(frozenset()) == 3
+
+
+def test_of_several_buckets_the_spent_ones_are_named(driver):
+    one, other = store.Bucket(THREE, secrets.token_hex()), store.Bucket(CLIENT, secrets.token_hex())
+    for _ in range(3):
+        take(driver, one)
+    assert take(driver, one, other) == {THREE}
+    with driver.database.transaction() as session:
+        assert store.spent(session, [store.Bucket(SIGN_IN_ACCOUNT, one.key_hash), other], driver.now) == frozenset()
+
+
+def test_a_full_bucket_is_forgotten(driver):
+    bucket = store.Bucket(THREE, secrets.token_hex())
+    take(driver, bucket)
+    with driver.database.transaction() as session:
+        store.remove_full(session, driver.now + timedelta(minutes=1))
+        found = text("SELECT 1 FROM rate_limits WHERE key_hash = :key_hash")
+        assert session.execute(found, {"key_hash": bucket.key_hash}).first() is None
+
+
+def test_neither_names_nor_addresses_are_kept(driver, door, name, address):
+    door.is_let(name, "wrong")
+    with driver.database.transaction() as session:
+        kept = str(session.execute(text("TABLE rate_limits")).all())
+    assert name not in kept
+    assert address not in kept
+
+
+@pytest.mark.attack("passwords of one account are guessed from many addresses")
+def test_an_account_that_strangers_guess_at_is_closed_to_them(door, name):
+    door.exhaust(name)
+    assert not door.is_let(name)
+    door.driver.after(minutes=2)
+    assert door.is_let(name)
+
+
+@pytest.mark.attack("somebody's account is locked by guessing")
+def test_the_citizens_own_browser_gets_in_while_strangers_guess(door, name):
+    device = door.sign_in(name)["device"]
+    door.exhaust(name)
+    assert not door.is_let(name)
+    assert door.is_let(name, device=device)
+
+
+def test_a_known_browser_is_held_up_by_nobody_in_its_network(door, name, address):
+    device = door.sign_in(name)["device"]
+    spend(door.driver, SIGN_IN_ADDRESS)
+    with pytest.raises(TooManyAttempts):
+        door.sign_in(name)
+    assert door.is_let(name, device=device)
+
+
+@pytest.mark.attack("the cookie of such a browser is stolen")
+def test_a_stolen_cookie_is_good_for_few_guesses(door, name):
+    device = door.sign_in(name)["device"]
+    for _ in range(SIGN_IN_DEVICE.burst):
+        assert not door.is_let(name, "wrong", device)
+    door.exhaust(name)
+    assert not door.is_let(name, device=device)
+
+
+@pytest.mark.attack("such a cookie is used for another account")
+def test_a_cookie_is_good_for_its_account_only(door, name):
+    device = door.sign_in(door.driver.register().username)["device"]
+    door.exhaust(name)
+    assert not door.is_let(name, device=device)
+
+
+def test_a_browser_knows_those_who_share_it(door, name):
+    other = door.driver.register().username
+    first = door.sign_in(name)["device"]
+    both = door.sign_in(other, device=first)["device"]
+    for username in (name, other):
+        door.exhaust(username)
+        assert door.is_let(username, device=both)
+
+
+@pytest.mark.attack("such a cookie is invented")
+@pytest.mark.parametrize("cookie", ["", "x", "~~~~", "AAAA~BBBB", "é", "x" * 5_000])
+def test_a_cookie_that_is_not_ours_is_none(door, name, cookie):
+    door.exhaust(name)
+    assert not door.is_let(name, device=cookie)
+
+
+def test_a_cookie_ends_and_is_sealed_by_its_key(driver):
+    seal = Seal(COOKIE_KEY, KNOWN_DEVICES)
+    cookie = remember(seal, None, "anna", driver.now)
+    assert "anna" not in cookie
+    assert find_device(seal, cookie, "anna", driver.now)
+    assert find_device(seal, cookie, "anna", driver.now + timedelta(days=400)) is None
+    assert find_device(Seal(COOKIE_KEY, "another-purpose"), cookie, "anna", driver.now) is None
+
+
+def test_who_types_right_is_never_locked_out(door, name):
+    assert all(door.is_let(name) for _ in range(SIGN_IN_ACCOUNT.burst + 2))
+
+
+@pytest.mark.attack("by the time that a refusal takes")
+@pytest.mark.attack("by the words of a refusal")
+@pytest.mark.parametrize("guessed", ["the right password", "a wrong password", "nobody's name"])
+def test_a_stranger_cannot_tell_a_closed_account_from_a_wrong_password(door, name, guessed):
+    username = f"nobody-{secrets.token_hex(4)}" if guessed == "nobody's name" else name
+    with pytest.raises(SignInRefused) as before:
+        door.sign_in(username, "wrong")
+    tx = list(door.tx)
+    door.exhaust(username, SIGN_IN_ACCOUNT.burst - 1)
+    with pytest.raises(SignInRefused) as closed:
+        door.sign_in(username, PASSWORD if guessed == "the right password" else "wrong")
+    assert closed.value.args == before.value.args
+    # the number of hashes decides how long an answer takes
+    assert door.tx == tx == [password_hashing.is_password]
+
+
+@pytest.mark.attack("passwords of many accounts are guessed from one address")
+def test_an_address_that_tries_many_names_is_told_to_wait_whatever_the_name(door, name):
+    spend(door.driver, SIGN_IN_ADDRESS)
+    for username in (name, "nobody-at-all"):
+        with pytest.raises(TooManyAttempts) as refused:
+            door.sign_in(username)
+        assert refused.value.args == (15,)
+        assert door.tx == []
+    with calling_from("203.0.113.9"):
+        assert door.is_let(name)
+
+
+@pytest.mark.parametrize(
+    ("address", "one"),
+    [
+        ("203.0.113.7", "203.0.113.7"),
+        ("2001:db8:1:2:3:4:5:6", "2001:db8:1:2::"),
+        ("2001:db8:1:2::9", "2001:db8:1:2::"),
+        ("::ffff:203.0.113.7", "203.0.113.7"),
+        ("testclient", "testclient"),
+    ],
+)
+def test_a_subscriber_is_an_address_or_a_network_of_64_bits(address, one):
+    assert subscriber(address) == one
+
+
+# Programs
+
+
+def wrong_secret(driver: Any, client: str, endpoint: str = "token") -> Any:
+    form = {"grant_type": "client_credentials", "token": "x"}
+    return driver.call(endpoint, form, authorization=basic(client, "wrong"))
+
+
+@pytest.mark.attack("a client's secret is guessed")
+@pytest.mark.parametrize("endpoint", ["token", "revoke", "introspect", "par", "device_authorization"])
+def test_a_clients_secret_is_guessed_a_few_times_at_every_endpoint(limited, endpoint):
+    client = limited.add_client(grants=("authorization_code", "client_credentials")).id
+    replies = [wrong_secret(limited, client, endpoint) for _ in range(CLIENT.burst + 1)]
+    assert [reply.status for reply in replies] == [401] * CLIENT.burst + [429]
+    assert replies[-1].headers["Retry-After"] == "60"
+    assert replies[-1].json["error"] == "temporarily_unavailable"
+
+
+def test_the_right_secret_is_no_use_where_too_many_were_wrong_but_is_elsewhere(limited):
+    for _ in range(CLIENT.burst):
+        wrong_secret(limited, "dept-civil-affairs")
+    form = {"grant_type": "client_credentials", "scope": "cases"}
+    right = {"authorization": basic("dept-civil-affairs", demo.CLIENT_SECRET)}
+    assert limited.call("token", form, **right).status == 429
+    with calling_from("203.0.113.20"):
+        assert limited.call("token", form, **right).status == 200
+    limited.after(minutes=1)
+    assert limited.call("token", form, **right).status == 200
+
+
+def test_a_client_that_is_not_there_is_limited_as_one_that_is(limited):
+    replies = [wrong_secret(limited, "nobody") for _ in range(CLIENT.burst + 1)]
+    assert [reply.status for reply in replies] == [401] * CLIENT.burst + [429]
+
+
+def test_registering_with_guessed_tokens_is_limited(limited):
+    spend(limited, PROTOCOL_ADDRESS, but=1)
+    reply = limited.call("register", "{}", authorization="Bearer guessed")
+    assert reply.status == 401
+    reply = limited.call("register", "{}", authorization="Bearer guessed")
+    assert (reply.status, reply.headers["Retry-After"]) == (429, "1")
+
+
+def test_what_a_waiting_device_hears_counts_for_nothing(limited):
+    asked = limited.call("device_authorization", {"client_id": "kiosk", "scope": "openid"}).json
+    spend(limited, PROTOCOL_ADDRESS, but=1)
+    grant = "urn:ietf:params:oauth:grant-type:device_code"
+    form = {"grant_type": grant, "client_id": "kiosk", "device_code": asked["device_code"]}
+    words = [limited.call("token", form).json["error"] for _ in range(4)]
+    assert words == ["authorization_pending", "slow_down", "slow_down", "slow_down"]
+
+
+def test_who_asks_public_things_is_not_limited(limited):
+    spend(limited, PROTOCOL_ADDRESS)
+    assert limited.call("jwks", "", "GET").status == 200
+    assert limited.call("configuration", "", "GET").status == 200
+
+
+@pytest.fixture
+def limited(driver: Any) -> Any:
+    """The driver, with the limits that a running service has. Without this fixture, it has none."""
+    driver.limit_keys = KEYS
+    return driver
+
+
+@pytest.mark.attack("codes are requested to cost money")
+def test_one_address_asks_for_so_many_codes(driver):
+    spend(driver, CODES_ADDRESS)
+    to = Recipient(f"{secrets.token_hex(6)}@example.org", "mail")
+    with pytest.raises(TooManyAttempts), driver.database.transaction() as session:
+        codes.issue_code(driver.tx(session), to, "test")
+    with calling_from("203.0.113.30"), driver.database.transaction() as session:
+        assert codes.issue_code(driver.tx(session), to, "test")
+
+
+def test_a_code_that_is_typed_in_gives_the_try_back_to_who_asked_for_it(driver):
+    """A whole school may share one address, so somebody who proves their own address must not use up tries for the next
+    person."""
+    spend(driver, CODES_ADDRESS, but=1)
+    for _ in range(3):
+        challenge = issue(driver)
+        with pytest.raises(TooManyAttempts):
+            issue(driver)
+        # the code is read in another network, on a phone
+        with calling_from("203.0.113.31"):
+            assert answer(driver, challenge, "000000") is None
+            assert answer(driver, challenge, read(driver, challenge))
+            assert answer(driver, challenge, "000000") is None
+    assert issue(driver)
+
+
+def test_codes_are_asked_for_and_typed_in_at_the_same_moment(driver):
+    """Asking for a code and checking one both lock the rows of the network and of the code."""
+    to = Recipient(f"{secrets.token_hex(6)}@example.org", "mail")
+    for _ in range(5):
+        driver.after(seconds=36)
+        challenge = issue(driver, to)
+        code = read(driver, challenge)
+        driver.after(seconds=36)
+        here = contextvars.copy_context()
+        there = contextvars.copy_context()
+        race(lambda h=here: h.run(issue, driver, to), lambda t=there, c=challenge, s=code: t.run(answer, driver, c, s))
+
+
+def issue(driver, to=None):
+    to = to or Recipient(f"{secrets.token_hex(6)}@example.org", "mail")
+    with driver.database.transaction() as session:
+        return codes.issue_code(driver.tx(session), to, "test")
+
+
+def read(driver, challenge):
+    with driver.database.transaction() as session:
+        return get_codes(driver.tx(session, Actor("notify", "notify", scopes=("codes",))), [challenge])[challenge][
+            "code"
+        ]
+
+
+def answer(driver, challenge, code):
+    with driver.database.transaction() as session:
+        return codes.check_code(driver.tx(session), challenge, "test", code)
+
+
+def test_a_call_that_did_not_come_through_the_door_has_no_address():
+    with calling_from(None):
+        assert KEYS.of_address(SIGN_IN_ADDRESS) == []
+    # each thread of a test has a context of its own
+    assert contextvars.copy_context()[request_context.address]

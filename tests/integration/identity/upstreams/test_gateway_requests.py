@@ -1,0 +1,241 @@
+"""The process `logout-identity` asks others for the gateway: external logins, and the population register. Neither may
+hold up a sign-in."""
+
+from __future__ import annotations
+
+import json
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+from urllib.parse import parse_qs, urlsplit
+
+import httpx2
+import pytest
+
+from chassis.observability import dependency_health
+from chassis.runtime.rpc_over_http import PATH
+from chassis.util import clock, request_context
+from contracts.actors import Actor
+from contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
+from services.identity.login import by_upstream
+from services.identity.login.browser_session import Browser
+from services.identity.persons import registry_use_cases
+from services.identity.rate_limits.domain import SIGN_IN_ADDRESS
+from services.identity.settings import IdentitySettings
+from services.identity.upstreams import commands, http_client, request_handler, trial_sign_in
+from services.identity.upstreams.providers.registry import KINDS
+from tests.support.checks.sql_counter import counting
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.fakes.json_server import JsonServer
+from tests.support.identity.external_login import LABEL
+from tests.support.identity.external_login_process import Login, Process, process
+from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
+from tests.support.servers.processes import SLOW, wait_until
+
+__all__ = ("process",)
+
+
+@pytest.fixture
+def login(driver: Any) -> Iterator[Login]:
+    login = Login()
+    settings = {"issuer": login.issuer, "client_id": "onehall"}
+    with driver.database.transaction() as session:
+        tx = driver.tx(session)
+        commands.add_upstream(tx, KINDS["openid"], "login", LABEL, settings)
+        commands.set_open(tx, "login", is_open=True)
+    yield login
+    login.server.stop()
+    with driver.database.transaction() as session:
+        commands.remove_upstream(driver.tx(session), "login")
+
+
+def leave(process: Process, login: Login, **how: Any) -> str:
+    """Send a browser to the login. Return the `state` with which it comes back."""
+    left = process.ask("leave", "login", "en", False, **how)
+    asked = parse_qs(urlsplit(left["address"]).query)
+    assert asked["state"] == [left["state"]]
+    assert left["state"].isalnum()
+    assert len(left["state"]) <= 128
+    login.claims["nonce"] = asked["nonce"][0]
+    return str(left["state"])
+
+
+def come_back(process: Process, state: str, code: str = "c", **how: Any) -> Any:
+    brought = {"state": state, "code": f"{code}-{state[:8]}"}
+    return process.ask("come_back", "login", brought, **{"locale": "en", "is_fresh": False, "is_known": True} | how)
+
+
+def test_the_answer_is_for_identity_alone_and_a_code_is_sent_once(process, login):
+    state, d = leave(process, login), process.driver
+    answer = come_back(process, state)
+    assert "person-1" not in json.dumps(answer)
+    with d.database.transaction() as session:
+        arrived = by_upstream.sign_in(
+            d.tx(session), answer["answer"], Browser("web"), "/", is_expected=True, needs_fresh=False
+        )
+    assert arrived["arrival"]
+    assert come_back(process, state) == {"outcome": "again"}
+    assert login.tokens == 1
+
+
+def test_our_part_of_a_sign_in_is_small(process, login):
+    """Besides the calls of the upstream. Whoever is linked and presses the button waits for this."""
+    d, statements = process.driver, {}
+    login.claims["name"] = "王小明"
+
+    def sign_in() -> Any:
+        with counting(d.database) as statements["leave"]:
+            state = leave(process, login)
+        with counting(d.database) as statements["come back"]:
+            answer = come_back(process, state)["answer"]
+        here = Browser("web", "/oauth/authorize?client_id=web")
+        with counting(d.database) as statements["sign in"], d.database.transaction() as session:
+            return by_upstream.sign_in(d.tx(session), answer, here, "/", is_expected=True, needs_fresh=False)
+
+    with d.database.transaction() as session:
+        by_upstream.go_on(d.tx(session), sign_in()["arrival"], Browser("web"), "en")
+    assert "session" in sign_in()
+    assert {what: len(said) for what, said in statements.items()} == {"leave": 1, "come back": 2, "sign in": 16}
+
+
+def test_a_code_for_another_browser_is_not_used(process, login):
+    assert come_back(process, leave(process, login), is_known=False) == {"outcome": "elsewhere"}
+    second = leave(process, login, is_second=True)
+    assert come_back(process, second, is_known=False) == {"outcome": "code-refused"}, "it keeps no cookies"
+    assert login.tokens == 0
+
+
+def test_only_the_gateway_is_answered(process, login):
+    for header in ({}, {"Authorization": "Bearer guess"}):
+        answer = httpx2.post(f"{process.url}{PATH}leave", json={"args": ["login", "en", False]}, headers=header)
+        assert answer.status_code == 401
+
+
+@pytest.mark.parametrize(
+    ("path", "answer", "outcome"),
+    [
+        ("/token", (503, {}), "away"),
+        ("/token", (200, b"<html>"), "unreadable"),
+        ("/token", (401, {"error": "invalid_client"}), "refuses-us"),
+        ("/token", (200, {"id_token": "a.b.c"}), "wrong-token"),
+        ("/token", (400, {"error": "invalid_grant"}), "code-refused"),
+    ],
+    ids=str,
+)
+def test_each_fault_is_told_apart_and_no_ticket_is_logged(process, login, caplog, path, answer, outcome):
+    state = leave(process, login)
+    login.answers[path] = answer
+    assert come_back(process, state, "secret-code") == {"outcome": outcome}
+    assert "secret-code" not in caplog.text
+    sight = dependency_health.seen()[dependency_health.upstream("login")]
+    assert (sight.fault or "").partition(" ")[0] == ("" if outcome == "code-refused" else outcome)
+
+
+def test_an_error_that_a_browser_invents_alarms_nobody(process, login):
+    state = leave(process, login)
+    brought = {"state": state, "error": "server_error"}
+    answer = process.ask("come_back", "login", brought, locale="en", is_fresh=False, is_known=True)
+    assert answer == {"outcome": "away"}
+    assert dependency_health.seen()[dependency_health.upstream("login")].fault is None
+
+
+def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, login, monkeypatch):
+    # otherwise the address earns new tries while a slow machine uses them up
+    now = clock.now()
+    monkeypatch.setattr(clock, "now", lambda: now)
+    login.answers["/token"] = (400, {"error": "invalid_grant"})
+    address = request_context.address.set("192.0.2.77")
+    try:
+        for number in range(SIGN_IN_ADDRESS.burst):
+            assert come_back(process, leave(process, login), str(number)) == {"outcome": "code-refused"}
+        with pytest.raises(TooManyAttempts):
+            come_back(process, leave(process, login))
+    finally:
+        request_context.address.reset(address)
+
+
+def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, login, monkeypatch):
+    for module in (request_handler, http_client):
+        monkeypatch.setattr(module, "SECONDS", SLOW)
+    states = [leave(process, login) for _ in range(20)]
+    login.hangs = threading.Event()
+    with ThreadPoolExecutor(len(states)) as pool:
+        waiting = [pool.submit(come_back, process, at) for at in states]
+        wait_until("all wait there", lambda: login.tokens == len(states))
+        leave(process, login)
+        assert not any(each.done() for each in waiting), "others are not held up"
+        login.hangs.set()
+
+
+def test_who_waits_for_a_login_that_hangs_is_told_that_it_is_slow(process, login, monkeypatch):
+    states = [leave(process, login) for _ in range(20)]
+    monkeypatch.setattr(request_handler, "SECONDS", 2.0)
+    login.hangs = threading.Event()
+    with ThreadPoolExecutor(len(states)) as pool:
+        outcomes = list(pool.map(lambda at: come_back(process, at), states))
+    login.hangs.set()
+    assert outcomes == [{"outcome": "slow"}] * len(states)
+
+
+def test_a_closed_login_is_for_operators_with_a_link_only(process, login):
+    d = process.driver
+    with d.database.transaction() as session:
+        commands.set_open(d.tx(session), "login", is_open=False)
+    with pytest.raises(NotFound):
+        process.ask("leave", "login", "en", False)
+    link = trial_sign_in.make_link(d.keys, BASE, "login", d.now)
+    (look,) = parse_qs(urlsplit(link).query)["look"]
+    state = leave(process, login, look=look)
+    assert ["subject", "person-1"] in come_back(process, state, look=look)["arrived"]
+    with pytest.raises(NotFound):
+        process.ask("leave", "login", "en", False, look=f"{look[:-4]}AAAA")
+
+
+# The population register
+
+
+@pytest.fixture
+def register() -> Iterator[JsonServer]:
+    def answer(path: str, said: Any) -> tuple[int, Any]:
+        if path == "/oauth/token":
+            return 200, {"access_token": "t", "expires_in": 300}
+        return 200, {"result": "match" if said["name"] == "Test Person" else "no-match"}
+
+    server = JsonServer(answer)
+    yield server
+    server.stop()
+
+
+def settings_with(url: str | None) -> IdentitySettings:
+    broker = {"AMQP_URI": "amqp://b", "broker_management_url": "http://b", "rpc_secret": "s" * 16}
+    register = {"registry_url": url, "registry_client_secret": "secret"} if url else {}
+    return IdentitySettings(environment="local", base_url=BASE, cookie_key=COOKIE_KEY, **broker, **register)
+
+
+def test_the_register_is_asked_by_the_other_process(process, register, signed_in):
+    settings, number = settings_with(register.url), new_id_number()
+    call = signed_in.as_call()
+    question = registry_use_cases.check_registry(call, settings, number, {})["question"]
+    assert number not in question
+    answer = process.ask("check_person", question)["answer"]
+    asked = {"question": question, "answer": answer}
+    with pytest.raises(NotPermitted):
+        registry_use_cases.check_registry(
+            signed_in.as_call(Actor(signed_in.register().subject, "web")), settings, None, asked
+        )
+    assert registry_use_cases.check_registry(call, settings, None, asked) == {"outcome": "match", "level": 2}
+
+
+def test_without_an_answer_the_register_is_unavailable_and_nothing_can_be_invented(process, register, signed_in):
+    settings, call = settings_with(register.url), signed_in.as_call()
+    first, second = (
+        registry_use_cases.check_registry(call, settings, new_id_number(), {})["question"] for _ in range(2)
+    )
+    other = process.ask("check_person", second)["answer"]
+    for answer in (None, "", "QUJD", other):
+        asked = {"question": first, "answer": answer}
+        assert registry_use_cases.check_registry(call, settings, None, asked)["outcome"] == "unavailable"
+    with pytest.raises(ServiceUnavailable):
+        registry_use_cases.check_registry(call, settings, None, {"question": "QUJD", "answer": other})
+    assert process.ask("check_person", "QUJD") == {"answer": None}

@@ -1,0 +1,185 @@
+"""Robots in group chats, with servers that answer as the documents of WeCom, DingTalk and Feishu say."""
+
+import asyncio
+import base64
+import hashlib
+import hmac
+from datetime import UTC, datetime
+from urllib.parse import parse_qs, urlsplit
+
+import httpx2
+import pytest
+from pydantic import ValidationError
+
+from services.notify.channels.base import Deferred, Message, Refused
+from services.notify.channels.chat_bots import Robots, RobotSettings
+from services.notify.rendering import Text
+from tests.support.fakes.json_server import JsonServer
+from tests.support.servers.processes import SLOW
+
+NOW = 1_800_000_000
+SECRET = "SECabc"
+
+
+TOO_MANY = {
+    "wecom": {"errcode": 45009, "errmsg": "api freq out of limit"},
+    "dingtalk": {"errcode": 130101, "errmsg": "send too fast"},
+    "feishu": {"code": 11232, "msg": "frequency limited"},
+}
+
+
+class Chat:
+    """A server with the robots of three chat programs. Together they accept 20 messages a minute. If `always` is set,
+    the server gives this answer to every request."""
+
+    def __init__(self):
+        self.said = []
+        self.room = 20
+        self.always = None
+        self.server = JsonServer(self.answer)
+
+    def answer(self, path, body):
+        if self.always:
+            return self.always
+        address = urlsplit(path)
+        self.room -= 1
+        robots = {
+            "/robot/send": self.dingtalk,
+            "/cgi-bin/webhook/send": self.wecom,
+            "/open-apis/bot/v2/hook/1": self.feishu,
+        }
+        if address.path not in robots:
+            return (500, b"oops") if address.path == "/broken" else (200, b"<html>")
+        query = {name: values[0] for name, values in parse_qs(address.query).items()}
+        return 200, robots[address.path](query, body)
+
+    def wecom(self, query, body):
+        text = body["text"]["content"]
+        if query.get("key") != "right":
+            return {"errcode": 93000, "errmsg": "invalid webhook url"}
+        if len(text.encode()) > 2048:
+            return {"errcode": 40058, "errmsg": "content too long"}
+        return self.take(text, {"errcode": 0, "errmsg": "ok"}, TOO_MANY["wecom"])
+
+    def dingtalk(self, query, body):
+        signed = f"{query.get('timestamp')}\n{SECRET}".encode()
+        right = base64.b64encode(hmac.new(SECRET.encode(), signed, hashlib.sha256).digest()).decode()
+        if query.get("sign") != right:
+            return {"errcode": 310000, "errmsg": "sign not match"}
+        return self.take(body["text"]["content"], {"errcode": 0, "errmsg": "ok"}, TOO_MANY["dingtalk"])
+
+    def feishu(self, query, body):
+        right = base64.b64encode(hmac.digest(f"{body.get('timestamp')}\n{SECRET}".encode(), b"", "sha256")).decode()
+        if body.get("sign") != right:
+            return {"code": 19021, "msg": "sign match fail"}
+        return self.take(body["content"]["text"], {"code": 0, "msg": "success"}, TOO_MANY["feishu"])
+
+    def take(self, text, taken, limited):
+        if self.room < 0:
+            return limited
+        self.said.append(text)
+        return taken
+
+
+@pytest.fixture
+def chat():
+    chat = Chat()
+    yield chat
+    chat.server.stop()
+
+
+WECOM = "/cgi-bin/webhook/send?key=right"
+DINGTALK = f"/robot/send?access_token=1#{SECRET}"
+FEISHU = f"/open-apis/bot/v2/hook/1#{SECRET}"
+
+
+def send(chat, path, text="A case came to your department"):
+    async def send_one():
+        robots = Robots(httpx2.AsyncClient(timeout=SLOW, trust_env=False), lambda: NOW)
+        try:
+            address = chat.server.url + path
+            await robots.send(Message("1", address, "en", Text("s", text), datetime.now(UTC), "work.given"))
+        finally:
+            await robots.close()
+
+    asyncio.run(send_one())
+
+
+@pytest.mark.parametrize("path", [WECOM, DINGTALK, FEISHU])
+def test_each_robot_takes_a_message_and_one_that_is_too_long(chat, path):
+    send(chat, path)
+    send(chat, path, "长" * 5_000)
+    assert chat.said == ["A case came to your department", "长" * 600]
+
+
+@pytest.mark.parametrize(("path", "seconds"), [(WECOM, 60), (DINGTALK, 600), (FEISHU, 10)])
+def test_a_robot_that_had_too_much_is_left_alone_for_as_long_as_it_wants(chat, path, seconds):
+    chat.room = 0
+    with pytest.raises(Deferred) as deferred:
+        send(chat, path)
+    assert deferred.value.seconds == seconds
+
+
+FREQUENCY = {"code": 99991400, "msg": "request trigger frequency limit"}
+BAD_REQUEST = {"code": 9499, "msg": "Bad Request", "data": {}}
+
+
+@pytest.mark.parametrize(
+    ("path", "answer", "seconds"),
+    [
+        (DINGTALK, (200, {"errcode": 410100, "errmsg": "send too fast"}), 600),
+        (FEISHU, (400, FREQUENCY, {"x-ogw-ratelimit-limit": "100", "x-ogw-ratelimit-reset": "52"}), 52),
+        (FEISHU, (429, FREQUENCY, {"x-ogw-ratelimit-reset": "7"}), 7),
+        (FEISHU, (400, FREQUENCY), 60),
+        (FEISHU, (400, FREQUENCY, {"x-ogw-ratelimit-reset": "soon"}), 60),
+        (FEISHU, (400, FREQUENCY, {"x-ogw-ratelimit-reset": "999999999"}), 600),
+        (WECOM, (429, b"slow down", {"Retry-After": "30"}), 30),
+        (WECOM, (429, b"slow down"), None),
+        (WECOM, (200, {"errcode": -1, "errmsg": "system busy"}), None),
+        (FEISHU, (503, {"code": 1, "msg": "oops"}), None),
+    ],
+)
+def test_each_way_to_say_later_is_understood(chat, path, answer, seconds):
+    chat.always = answer
+    with pytest.raises(Deferred) as deferred:
+        send(chat, path)
+    assert deferred.value.seconds == seconds
+
+
+@pytest.mark.parametrize(
+    ("path", "answer"),
+    [
+        (FEISHU, (200, BAD_REQUEST)),
+        (FEISHU, (400, BAD_REQUEST)),
+        (DINGTALK, (200, {"errcode": 400102, "errmsg": "robot is stopped"})),
+        (WECOM, (404, b"<html>")),
+        (WECOM, (302, b"<html>", {"Location": "/login"})),
+    ],
+)
+def test_what_no_later_attempt_can_change_is_not_tried_again(chat, path, answer):
+    chat.always = answer
+    with pytest.raises(Refused):
+        send(chat, path)
+
+
+@pytest.mark.parametrize(
+    "path", [WECOM.replace("right", "wrong"), DINGTALK.replace(SECRET, "x"), FEISHU.replace(SECRET, "x")]
+)
+def test_a_wrong_secret_is_refused_for_good(chat, path):
+    with pytest.raises(Refused):
+        send(chat, path)
+
+
+@pytest.mark.parametrize("path", ["/broken", "/nonsense"])
+def test_a_robot_that_answers_nonsense_is_asked_later(chat, path):
+    with pytest.raises(Deferred):
+        send(chat, path)
+
+
+def test_a_setting_that_names_no_robot_is_refused_without_repeating_it():
+    known = {"environment": "local", "base_url": "https://hall.example"}
+    two = RobotSettings(staff_robots="a=https://x/1?key=2 b=https://y/3#s", **known)
+    assert two.robot_of == {"a": "https://x/1?key=2", "b": "https://y/3#s"}
+    with pytest.raises(ValidationError) as refused:
+        RobotSettings(staff_robots="https://x/secret", **known)
+    assert "secret" not in refused.value.errors()[0]["msg"]

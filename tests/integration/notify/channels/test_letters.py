@@ -1,0 +1,281 @@
+"""Letters: who gets one, who prints it, and what happens to it then."""
+
+from __future__ import annotations
+
+import re
+import uuid
+from collections.abc import Collection, Iterator, Mapping
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from chassis.db.database import Database
+from chassis.domain.working_days import LOCAL, WEEKDAYS
+from contracts.actors import Actor
+from contracts.errors import InvalidInput, NotFound, NotPermitted
+from services.notify import delivery_tracking, store
+from services.notify.channels.letter import Letter
+from services.notify.deliveries import NEWS
+from services.notify.directory_client import Contact
+from services.notify.domain import DEFAULT_CHANNELS
+from services.notify.letters import commands as letters
+from services.notify.letters import queries
+from services.notify.preferences import commands as choices
+from services.notify.rendering import Standing
+from services.notify.sender.content_lookup import News
+from tests.support.checks.query_cost import require_same_cost
+from tests.support.fakes.mail_delivery import Directory, MailServer, Office
+
+OFFICER = Actor("an-officer", "web", roles=("officer",), department="civil-affairs")
+HALLS = {"civic-centre": {"en": "Civic Centre hall"}}
+WAITS = Standing("correction_requested", department="civil-affairs", halls=HALLS)
+ASKED, HAPPENED = "case.correction-requested", "case.accepted"
+ADDRESS = {"addressee": "Wang", "street": "1 Long Road", "region": "Town", "postal_code": "1", "country": "DE"}
+OPERATOR = Actor("o", "web", roles=("operator",))
+
+
+class Registry(Directory):
+    """Takes the place of `identity`, which has the addresses. Everybody in `addresses` has a postal address, and only
+    `nobody` has no email address."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.addresses = {"nobody": ADDRESS, "wang": ADDRESS}
+        self.printers: list[Mapping[str, str | None]] = []
+
+    def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
+        known = super().contacts(subjects)
+        return {
+            subject: Contact(contact.email, "en", "Wang", letter="yes" if subject in self.addresses else "")
+            for subject, contact in known.items()
+        }
+
+    def standings(self, numbers: Collection[str]) -> dict[str, Standing]:
+        return {number: self.standing.get(number, WAITS) for number in numbers}
+
+    def postal_addresses(
+        self, subjects: Collection[str], printer: Mapping[str, str | None]
+    ) -> dict[str, dict[str, str]]:
+        self.printers.append(printer)
+        return {subject: self.addresses[subject] for subject in subjects if subject in self.addresses}
+
+
+class Room(Office):
+    """Sends mails and letters in these tests. Its methods also act for the officers who print the letters."""
+
+    def __init__(self, database: Database, server: MailServer) -> None:
+        super().__init__(database)
+        self.directory = Registry()
+        self.replica = self.sender(
+            {"mail": [server.provider()], "letter": [Letter()]},
+            {NEWS: News(self.directory, "https://hall.example")},
+            fallbacks=("mail", "letter"),
+        )
+        self.send(self.replica)
+
+    def tell(self, recipient: str, event: str = ASKED, number: str | None = None) -> str:
+        about = number or str(uuid.uuid4()), "elderly-card"
+        with self.database.transaction() as session:
+            notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
+            store.tell(session, notice, DEFAULT_CHANNELS)
+        self.send(self.replica)
+        return about[0]
+
+    def letters(self) -> dict[str, Any]:
+        with self.database.transaction() as session:
+            found = delivery_tracking.find(session, delivery_tracking.Wanted())
+        return {row.number: (row.status, row.last_error) for row in found if row.channel == "letter"}
+
+    def listed(self, actor: Actor = OFFICER) -> list[str]:
+        return [each["number"] for each in letters.list_letters(self.database, actor, self.directory)["items"]]
+
+    def begin(self) -> str | None:
+        return letters.begin_batch(self.database, OFFICER, self.directory)
+
+    def print(self, batch: str | None, actor: Actor = OFFICER) -> list[dict[str, Any]]:
+        printed = letters.print_batch(self.database, actor, self.directory, str(batch), "https://hall.example")
+        return list(printed["items"])
+
+
+@pytest.fixture
+def room(notify_database: Database) -> Iterator[Room]:
+    server = MailServer()
+    server.start()
+    room = Room(notify_database, server)
+    yield room
+    room.run("TRUNCATE deliveries, preferences, news_channels")
+    room.close()
+    server.stop()
+
+
+def choose(room: Room, subject: str, **topics: list[str]) -> None:
+    with room.database.transaction() as session:
+        choices.save(session, subject, {"locale": "en", "channels": ["inbox", "mail"], "topics": topics}, "UTC")
+
+
+def test_what_demands_action_goes_by_letter_to_whom_nothing_else_reaches(room):
+    number = room.tell("nobody")
+    room.tell("nobody", HAPPENED)
+    room.tell("wang")
+    assert room.letters() == {number: ("pending", "printing")}
+    assert room.listed() == [number]
+
+
+def test_who_has_no_postal_address_either_is_not_reached(room):
+    room.directory.addresses = {}
+    number = room.tell("nobody")
+    assert room.letters() == {number: ("failed", "no-address")}
+    assert room.listed() == []
+
+
+def test_people_choose_letters_for_what_may_wait_for_the_post(room):
+    choose(room, "wang", progress=["letter"])
+    room.directory.standing = {"N-1": Standing("accepted", department="civil-affairs")}
+    room.tell("wang", HAPPENED, "N-1")
+    assert room.listed() == ["N-1"]
+    with pytest.raises(InvalidInput) as refused:
+        choose(room, "wang", drafts=["letter"])
+    assert refused.value.faults[0]["value"] == ["inbox", "mail"]
+    choose(room, "wang", progress=["mail"])
+    assert room.letters() == {}, "people can take their choice back before the letter is printed"
+
+
+def test_a_letter_is_printed_once_unless_somebody_asks_again(room):
+    number = room.tell("nobody")
+    batch = room.begin()
+    assert (room.listed(), room.begin()) == ([], None)
+    [letter] = room.print(batch)
+    assert letter == room.print(batch)[0], "the same batch can be printed again"
+    assert (letter["number"], letter["address"], letter["locale"]) == (number, ADDRESS, "en")
+    assert letter["subject"].startswith("Your application needs something more")
+    assert letter["link"] == f"https://hall.example/cases/{number}"
+    assert letter["hall_name"] == HALLS["civic-centre"]
+    assert room.directory.printers[0] == {"subject": "an-officer", "department": "civil-affairs", "hall": None}
+    room.make_due()
+    room.send(room.replica)
+    assert room.letters() == {number: ("printed", "printed")}, "the sender leaves printed letters alone"
+
+
+def test_a_posted_letter_is_sent_and_one_that_comes_back_says_why(room):
+    number = room.tell("nobody")
+    batch = room.begin()
+    [letter] = room.print(batch)
+    with pytest.raises(InvalidInput):
+        letters.note_return(room.database, OFFICER, letter["letter"], "moved")
+    assert letters.post_batch(room.database, OFFICER, str(batch)) == 1
+    assert letters.post_batch(room.database, OFFICER, str(batch)) == 0
+    assert room.letters() == {number: ("sent", None)}
+    assert re.fullmatch("([0-9A-F]{4}-){2}[0-9A-F]{4}", letter["letter"])
+    for wrong in ((letter["letter"], "lost"), ("3F2A", "moved"), ("0" * 12, "moved")):
+        with pytest.raises(InvalidInput):
+            letters.note_return(room.database, OFFICER, *wrong)
+    letters.note_return(room.database, OFFICER, letter["letter"].lower().replace("-", " "), "moved")
+    assert room.letters() == {number: ("failed", "undelivered moved")}
+
+
+def test_a_letter_whose_case_has_moved_on_is_neither_listed_nor_printed(room):
+    early, late = room.tell("nobody"), room.tell("nobody")
+    room.directory.standing[early] = Standing("accepted", department="civil-affairs")
+    assert room.listed() == [late]
+    batch = room.begin()
+    room.directory.standing[late] = Standing("accepted", department="civil-affairs")
+    with pytest.raises(NotFound):
+        room.print(batch)
+    room.send(room.replica)
+    assert room.letters() == {early: ("failed", "expired"), late: ("failed", "expired")}
+
+
+def test_letters_that_are_outdated_hide_none_that_came_later(room, monkeypatch):
+    monkeypatch.setattr(letters, "MOST", 2)
+    numbers = [room.tell("nobody") for _ in range(8)]
+    for number in numbers[:5]:
+        room.directory.standing[number] = Standing("accepted", department="civil-affairs")
+    listed = letters.list_letters(room.database, OFFICER, room.directory)
+    assert ([each["number"] for each in listed["items"]], listed["more"]) == (numbers[5:7], 1)
+    assert [each["number"] for each in room.print(room.begin())] == numbers[5:7]
+    assert room.listed() == numbers[7:]
+
+
+def test_the_next_letter_about_a_case_takes_the_place_of_what_it_has_passed(room):
+    choose(room, "wang", progress=["letter"], action=["letter"])
+    room.tell("wang", HAPPENED, "N-1")
+    room.tell("wang", HAPPENED, "N-2")
+    room.tell("wang", ASKED, "N-1")
+    room.tell("wang", "reminder.answer-due", "N-1")
+    listed = letters.list_letters(room.database, OFFICER, room.directory)["items"]
+    assert [(each["number"], each["event"]) for each in listed] == [
+        ("N-2", HAPPENED),
+        ("N-1", ASKED),
+        ("N-1", "reminder.answer-due"),
+    ]
+
+
+@pytest.mark.parametrize(
+    "actor",
+    [
+        Actor("a-citizen", "web"),
+        Actor("a-clerk", "hall", "hall", roles=("clerk",), department="civil-affairs"),
+        OPERATOR,
+        Actor("an-officer", "web", roles=("officer",)),
+        Actor("a-citizen", "web", roles=("officer",), department="civil-affairs", act="another"),
+    ],
+)
+def test_letters_are_for_officers_only(room, actor):
+    room.tell("nobody")
+    batch = room.begin()
+    with pytest.raises(NotPermitted):
+        room.listed(actor)
+    with pytest.raises(NotPermitted):
+        room.print(batch, actor)
+    with pytest.raises(NotPermitted):
+        letters.post_batch(room.database, actor, str(batch))
+    with pytest.raises(NotPermitted):
+        letters.note_return(room.database, actor, "0" * 12, "moved")
+
+
+def test_officers_see_those_of_their_department_and_of_their_hall_s_region(room):
+    number = room.tell("nobody")
+    here, there = (
+        Actor("o", "web", roles=("officer",), department="civil-affairs", hall=hall)
+        for hall in ("civic-centre", "far-away")
+    )
+    elsewhere = Actor("o", "web", roles=("officer",), department="parks")
+    assert [room.listed(actor) for actor in (here, there, elsewhere)] == [[number], [], []]
+    batch = room.begin()
+    for actor in (there, elsewhere):
+        with pytest.raises(NotFound):
+            room.print(batch, actor)
+        assert letters.post_batch(room.database, actor, str(batch)) == 0
+
+
+def test_a_letter_that_nobody_posts_shows_up_for_operators(room):
+    room.tell("nobody")
+    room.tell("nobody")
+    room.begin()
+    room.tell("nobody")
+    monday, thursday = datetime(2026, 3, 9, 2, tzinfo=UTC), datetime(2026, 3, 5, tzinfo=LOCAL)
+    assert queries.late_since(monday, 2, WEEKDAYS) == thursday
+    with room.database.transaction() as session:
+        assert queries.list_late(session, queries.late_since(datetime.now(UTC), 1, WEEKDAYS)) == []
+        [late] = queries.list_late(session, datetime.now(UTC))
+    assert (late["department"], late["letters"]) == ("civil-affairs", 3)
+
+
+def test_citizens_and_staff_see_what_became_of_it(room):
+    number = room.tell("nobody")
+
+    def seen() -> dict[str, Any]:
+        with room.database.transaction() as session:
+            items = delivery_tracking.list_of_case(session, OPERATOR, number, None)["items"]
+        return next(each for each in items if each["channel"] == "letter")
+
+    assert (seen()["status"], seen()["reason"], seen()["next_try"]) == ("waiting", "printing", None)
+    batch = room.begin()
+    assert (seen()["status"], seen()["reason"]) == ("waiting", "printed")
+    letters.post_batch(room.database, OFFICER, str(batch))
+    assert (seen()["status"], seen()["reason"]) == ("sent", None)
+
+
+def test_many_letters_are_listed_with_as_many_queries_as_one(room):
+    require_same_cost(room.database, lambda: room.tell("nobody"), room.listed)

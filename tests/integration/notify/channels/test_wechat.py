@@ -1,0 +1,84 @@
+"""Template messages, against a server that answers as WeChat's documents say."""
+
+import asyncio
+from datetime import UTC, datetime
+
+import httpx2
+import pytest
+
+from services.notify.channels.base import Away, Deferred, Message, Refused, TextRefused
+from services.notify.channels.wechat import Wechat, WechatSettings
+from services.notify.channels.wechat_account import WechatAccount
+from services.notify.rendering import Text
+from tests.support.fakes.wechat import WANG, Account
+from tests.support.servers.processes import SLOW
+
+KNOWN = {"environment": "local", "base_url": "https://hall.example"}
+
+
+@pytest.fixture
+def account():
+    account = Account()
+    yield account
+    account.close()
+
+
+def send(account, *openids, is_known=True, between=lambda: None):
+    settings = WechatSettings(
+        wechat_url=account.url,
+        wechat_app_id="wx1",
+        wechat_app_secret="right" if is_known else "wrong",
+        wechat_template="T1 subject=thing1 number=character_string2",
+        **KNOWN,
+    )
+
+    async def send_all():
+        official = WechatAccount(settings, httpx2.AsyncClient(timeout=SLOW, trust_env=False))
+        wechat, references = Wechat(settings, official), []
+        try:
+            for openid in openids:
+                text = Text("您的申请已受理：" + "长" * 30, "https://hall.example/cases/7")
+                about = (openid, "zh-Hans", text, datetime.now(UTC), "case.accepted", ("7",))
+                references.append(await wechat.send(Message("id", *about)))
+                between()
+        finally:
+            await wechat.close()
+        return references
+
+    return asyncio.run(send_all())
+
+
+def test_a_message_names_what_has_changed_and_opens_the_case(account):
+    assert send(account, WANG, WANG) == ["200000001", "200000002"]
+    body = account.sent[0]
+    assert (body["template_id"], body["url"]) == ("T1", "https://hall.example/cases/7")
+    assert body["data"]["character_string2"] == {"value": "7"}
+    assert body["data"]["thing1"]["value"].startswith("您的申请已受理")
+    assert len(body["data"]["thing1"]["value"]) == 20
+    assert account.tokens == 1
+
+
+def test_a_token_that_ended_early_is_renewed_once(account):
+    send(account, WANG, WANG, between=account.valid.clear)
+    assert (len(account.sent), account.tokens) == (2, 2)
+
+
+@pytest.mark.parametrize(
+    ("code", "error"),
+    [
+        *((43004, Refused), (43101, Refused), (45009, Deferred), (-1, Deferred), (48001, Away)),
+        *((40037, TextRefused), (47003, TextRefused), (87014, TextRefused)),
+    ],
+)
+def test_each_code_says_whose_fault_it_is(account, code, error):
+    account.answer = code
+    with pytest.raises(error) as refused:
+        send(account, WANG)
+    assert refused.value.reason == str(code)
+
+
+def test_another_accounts_openid_and_a_wrong_secret(account):
+    with pytest.raises(Refused):
+        send(account, "oOther_0123456789")
+    with pytest.raises(Away):
+        send(account, WANG, is_known=False)

@@ -1,0 +1,469 @@
+"""Whoever has a working channel hears what they must act on, once, and nobody is told what is no longer true."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
+from importlib import import_module
+from typing import Any
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.database import Database, Session
+from services.notify import delivery_receipts, delivery_tracking, reach_reports, store
+from services.notify.api_client import ApiUnavailable
+from services.notify.channels.base import Away, Receipt, TextRefused
+from services.notify.deliveries import FAILED
+from services.notify.domain import LETTER, MAIL, NEWS_CHANNELS, SMS, WECHAT
+from services.notify.letters import commands as letters
+from services.notify.preferences import commands as choices
+from services.notify.preferences.topics import TOPICS
+from services.notify.sender import store as deliveries
+from services.notify.sender.claims import Claim, Outcome
+from services.notify.sender.worker import Attempt
+from tests.support.notify.recipients import ASKED, HAPPENED, OFFICER, REFUSED, REOPENED, Town
+from tests.support.servers.processes import SLOW, wait_until
+
+WAITS = "correction_requested"
+
+
+@pytest.fixture
+def town(notify_database: Database) -> Iterator[Town]:
+    town = Town(notify_database)
+    yield town
+    town.run("TRUNCATE deliveries, preferences, news_channels")
+    town.close()
+
+
+def hours_from_now(begins: int, ends: int) -> dict[str, str]:
+    now = datetime.now(UTC)
+    return {name: f"{now + timedelta(hours=hours):%H:%M}" for name, hours in (("from", begins), ("until", ends))}
+
+
+# Contracts end
+
+
+def test_who_has_chosen_a_channel_that_ended_is_told_by_the_usual_ones(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"action": ["inbox", "sms"], "progress": ["sms"], "rating": []})
+    town.open(MAIL, LETTER)
+    town.tell(wang, ASKED, state=WAITS)
+    town.tell(wang, HAPPENED)
+    town.tell(wang, "rating.invited", state="closed")
+    assert town.heard(wang) == [(MAIL, ASKED), (MAIL, HAPPENED)]
+    town.open(MAIL, SMS)
+    town.tell(wang, ASKED, state=WAITS)
+    assert town.heard(wang)[2:] == [(SMS, ASKED)], "the choice counts again when the channel is back"
+
+
+def test_a_letter_that_nobody_can_print_for_this_news_is_replaced_too(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"action": ["inbox", "letter"]})
+    town.tell(wang, "draft.expiring")
+    assert town.heard(wang) == [(MAIL, "draft.expiring")]
+
+
+def test_the_page_shows_by_what_news_comes_now_and_keeps_it(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={topic: ["sms"] for topic in TOPICS})
+    assert town.chosen(wang)["channels"] == ["inbox"]
+    town.open(MAIL)
+    shown = town.chosen(wang)
+    assert (shown["topics"]["action"], shown["topics"]["progress"]) == (["inbox", "mail"], ["inbox", "mail"])
+    assert shown["channels"] == ["inbox", "mail"]
+    town.choose(wang, channels=shown["channels"], topics=shown["topics"], quiet_hours=hours_from_now(2, 3))
+    town.tell(wang, ASKED, state=WAITS)
+    assert town.heard(wang) == [(MAIL, ASKED)]
+
+
+def test_a_mail_in_place_of_another_channel_can_be_switched_off(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"progress": ["sms"]})
+    town.open(MAIL)
+    with town.database.transaction() as session:
+        token = choices.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
+        choices.unsubscribe(session, token)
+    town.tell(wang, HAPPENED)
+    assert town.heard(wang) == []
+
+
+@pytest.mark.parametrize(("chosen", "ends"), [(["mail", "sms"], True), (["mail", "letter"], False)])
+def test_who_wants_no_mails_gets_none_in_place_of_another_channel(town, chosen, ends):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"progress": chosen})
+    town.open(*(way for way in (MAIL, SMS, LETTER) if not ends or way not in chosen[1:]))
+    with town.database.transaction() as session:
+        token = choices.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
+        choices.unsubscribe(session, token)
+    town.tell(wang, HAPPENED)
+    town.tell(wang, "message.received")
+    assert town.heard(wang) == []
+
+
+def test_a_program_that_knows_only_channels_can_switch_mails_off_after_another_channel_ended(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"progress": ["mail", "sms"]})
+    town.open(MAIL)
+    town.choose(wang, channels=["inbox"])
+    town.tell(wang, HAPPENED)
+    assert town.heard(wang) == []
+    town.choose(wang, channels=["inbox", "mail"])
+    town.tell(wang, HAPPENED)
+    assert town.heard(wang) == [(MAIL, HAPPENED)]
+
+
+# Addresses die
+
+
+def test_a_dead_mail_address_is_followed_at_once_whatever_the_quiet_hours(town):
+    wang = town.settle_in("wang")
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    town.choose(wang, quiet_hours=hours_from_now(2, 3), time_zone="UTC")
+    town.tell(wang, HAPPENED)
+    assert town.heard(wang) == [(SMS, HAPPENED)]
+    # the mail server takes mails for others, so it was the address. Any of the replicas may send them
+    for _ in range(50):
+        if not town.unreachable:
+            town.tell(town.settle_in("li"), HAPPENED)
+    assert town.unreachable == [wang]
+
+
+def test_the_news_of_a_digest_goes_by_the_next_channel_if_its_address_is_dead(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, digest="day")
+    number = town.tell(wang, HAPPENED)
+    town.tell(wang, "case.resumed", number)
+    town.tell(wang, HAPPENED)
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    town.let_digests_come()
+    assert sorted(town.heard(wang)) == [(SMS, HAPPENED), (SMS, "case.resumed")], "only the newest of each case"
+    town.let_digests_come()
+    assert len(town.heard(wang)) == 2
+
+
+def test_the_news_of_a_digest_that_comes_back_goes_by_the_next_channel(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, digest="day")
+    town.tell(wang, HAPPENED)
+    town.let_digests_come()
+    with town.database.transaction() as session:
+        mail = session.execute(text("SELECT CAST(id AS text) FROM deliveries WHERE channel = 'digest-mail'")).scalar()
+        delivery_receipts.settle(session, [Receipt(mail, MAIL, "5.1.1")])
+    town.look()
+    assert town.heard(wang) == [(MAIL, "digest"), (SMS, HAPPENED)]
+
+
+@pytest.mark.parametrize("reason", ["moved", "unclaimed"])
+def test_a_letter_that_comes_back_is_followed_by_every_channel_that_is_left(town, reason):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"action": ["inbox", "mail", "letter"]})
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    town.tell(wang, ASKED, state=WAITS)
+    [letter] = town.print_letters()
+    letters.note_return(town.database, OFFICER, letter["letter"], reason)
+    town.look()
+    assert town.heard(wang) == [(SMS, ASKED)]
+
+
+# Several fail at once
+
+
+def fail(town: Town, session: Session, claim: Claim) -> None:
+    town.replicas[0].settle(session, [(claim, Attempt(Outcome(FAILED, error="refused 550")))], datetime.now(UTC))
+
+
+def come_back(town: Town, session: Session, claim: Claim) -> None:
+    delivery_receipts.settle(session, [Receipt(claim.id, claim.channel, "5.1.1")])
+
+
+@pytest.mark.parametrize("ways", [(fail, fail), (fail, come_back), (come_back, fail)])
+def test_a_letter_follows_when_mail_and_text_message_fail_at_the_same_moment(town: Town, ways: Any) -> None:
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"action": ["inbox", "mail", "sms"]})
+    number = str(uuid.uuid4())
+    notice = store.Notice(str(uuid.uuid4()), ASKED, wang, datetime.now(UTC), number, "elderly-card")
+    with town.database.transaction() as session:
+        store.tell(session, notice, NEWS_CHANNELS)
+        claims = {claim.channel: claim for claim in deliveries.claim(session, {MAIL: 9, SMS: 9}, 60)}
+
+    def end(channel: str, way: Callable[..., None]) -> None:
+        with town.database.transaction() as session:
+            way(town, session, claims[channel])
+
+    def is_waiting() -> bool:
+        query = text("SELECT count(*) FROM pg_locks WHERE NOT granted AND locktype = 'advisory'")
+        with town.database.transaction() as session:
+            return bool(session.execute(query).scalar())
+
+    with ThreadPoolExecutor(1) as pool:
+        with town.database.transaction() as session:
+            ways[0](town, session, claims[MAIL])
+            other = pool.submit(end, SMS, ways[1])
+            wait_until("the other one has ended or waits", lambda: other.done() or is_waiting())
+        other.result(SLOW)
+    assert f"{ASKED} letter" in town.deliveries(wang)
+
+
+def test_a_letter_follows_when_neither_mail_nor_text_messages_work_for_days(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"action": ["inbox", "mail", "sms"]})
+    for channel in (MAIL, SMS):
+        town.carriers[channel].fault = Away("account")
+    town.tell(wang, ASKED, state=WAITS)
+    town.pass_hours(50)
+    assert town.waiting_letters() == []
+    town.pass_hours(50)
+    assert town.waiting_letters() == [ASKED]
+
+
+@pytest.mark.parametrize(
+    ("event", "channels"), [(ASKED, (MAIL, SMS)), (ASKED, (MAIL, SMS, LETTER)), ("draft.expiring", (MAIL, LETTER))]
+)
+def test_a_mail_outlasts_an_outage_if_no_other_channel_delivers(town, event, channels):
+    wang = town.settle_in("wang", phone="", letter="")
+    town.open(*channels)
+    town.carriers[MAIL].fault = Away("account")
+    town.tell(wang, event, state=WAITS)
+    for _ in range(2):
+        town.pass_hours(50)
+    town.carriers[MAIL].fault = None
+    town.pass_hours(1)
+    assert town.heard(wang) == [(MAIL, event)]
+
+
+def test_an_upgrade_sends_what_an_outage_has_lost(town):
+    lost, texted = town.settle_in("li", phone=""), town.settle_in("wang")
+    town.carriers[MAIL].fault = Away("account")
+    for person in (lost, texted):
+        town.tell(person, ASKED, state=WAITS)
+    town.open(MAIL, SMS)
+    town.pass_hours(26)
+    town.run("UPDATE deliveries SET status = 'failed', last_error = 'away too-long' WHERE channel = 'mail'")
+    town.carriers[MAIL].fault = None
+    town.run(import_module("services.notify.migrations.versions.0030_reached").SEND_AGAIN)
+    town.pass_hours(1)
+    assert (town.heard(lost), town.heard(texted)) == ([(MAIL, ASKED)], [(SMS, ASKED)])
+
+
+def test_a_refused_digest_is_sent_again_only_for_news_that_has_reached_nobody(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, digest="day")
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+
+    def retry_all():
+        with town.database.transaction() as session:
+            failed = delivery_tracking.find(session, delivery_tracking.Wanted(failed=True, untold=True))
+            return delivery_tracking.retry(session, [row.id for row in failed if row.event == "digest"])
+
+    town.tell(wang, "case.resumed", town.tell(wang, HAPPENED))
+    town.let_digests_come()
+    assert (town.heard(wang), retry_all()) == ([(SMS, "case.resumed")], 0)
+
+    lost = town.tell(wang, HAPPENED)
+    town.tell(wang, HAPPENED)
+    town.let_digests_come()
+    town.change("UPDATE deliveries SET status = 'failed' WHERE channel = 'sms' AND number = :lost", lost=lost)
+    assert retry_all() == 1
+    with town.database.transaction() as session:
+        [digest] = deliveries.claim(session, {"digest-mail": 9}, 60)
+    assert [each.number for each in digest.listed] == [lost]
+
+
+# Accounts without an address
+
+
+def test_the_addresses_of_a_case_are_used_only_for_that_case_and_only_without_own_ones(town):
+    li, wang = town.settle_in("li", email="", phone="", letter=""), town.settle_in("wang", phone="")
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    number = town.tell(li, ASKED, state=WAITS, phone="+8613800000123")
+    town.tell(li, "rating.invited", number, "closed", phone="+8613800000123")
+    town.tell(li, HAPPENED)
+    town.tell(wang, HAPPENED, phone="+8613800000456")
+    assert [told[:3] for told in town.told] == [(SMS, "+8613800000123", ASKED)]
+    town.tell(li, ASKED, state=WAITS, has_postal_address=True)
+    [letter] = town.print_letters()
+    assert (letter["address"]["addressee"], letter["address"]["street"]) == ("Li", "广安区思源大道2号")
+
+
+def ask(town: Town, person: str, event: str = ASKED, number: str = "") -> str:
+    return town.tell(person, event, number, WAITS, answer_by=datetime.now(UTC).date() + timedelta(days=10))
+
+
+def reports(town: Town) -> dict[str, str]:
+    found: dict[str, str] = {}
+    reach_reports.report_changes(town.database, found.update)
+    return found
+
+
+def test_cases_learns_once_whether_a_request_has_reached_anybody(town):
+    told = ask(town, town.settle_in("wang"))
+    nobody = ask(town, town.settle_in("li", email="", phone="", letter=""))
+    by_letter = ask(town, town.settle_in("wu", email="", phone=""))
+
+    def fail_to_report(results):
+        raise ApiUnavailable("down")
+
+    reach_reports.report_changes(town.database, fail_to_report)
+    assert reports(town) == {told: "reached", nobody: "unreached", by_letter: "pending"}
+    assert reports(town) == {}
+    town.pass_hours(25)
+    assert reports(town) == {by_letter: "unreached"}, "nobody has printed it"
+    [letter] = town.print_letters()
+    town.change("UPDATE messages SET read_at = now() WHERE number = :number", number=nobody)
+    assert reports(town) == {by_letter: "reached", nobody: "reached"}
+    letters.note_return(town.database, OFFICER, letter["letter"], "moved")
+    assert reports(town) == {by_letter: "unreached"}
+
+
+def test_a_reminder_counts_with_its_request_and_a_new_request_counts_alone(town):
+    wang = town.settle_in("wang", phone="", letter="")
+    number = ask(town, wang)
+    town.carriers[MAIL].dead.add(f"{wang}@example.org")
+    ask(town, wang, "reminder.answer-due", number)
+    assert reports(town) == {number: "reached"}
+    ask(town, wang, ASKED, number)
+    assert reports(town) == {number: "unreached"}
+    town.carriers[MAIL].dead.clear()
+    ask(town, wang, "reminder.answer-due", number)
+    assert reports(town) == {number: "reached"}
+
+
+# What is no longer true
+
+
+def test_a_refusal_is_not_printed_after_the_case_was_reopened_and_the_reopening_is_told(town):
+    li = town.settle_in("li", email="", phone="")
+    number = town.tell(li, REFUSED, state="closed", decision="refused")
+    assert town.waiting_letters() == [REFUSED]
+    town.tell(li, REOPENED, number)
+    assert town.waiting_letters() == [REOPENED]
+    town.tell(li, REFUSED, number, "closed", "refused")
+    assert len(town.print_letters()) == 1, "neither the first refusal nor its end is news any more"
+
+
+def test_whoever_heard_a_decision_hears_of_its_end_though_they_want_no_progress(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, topics={"progress": ["inbox"]}, digest="week")
+    number = town.tell(wang, REFUSED, state="closed", decision="refused")
+    town.tell(wang, REOPENED, number)
+    assert town.heard(wang) == [(MAIL, REFUSED), (MAIL, REOPENED)]
+
+
+@pytest.mark.parametrize(
+    ("event", "state", "decision", "then"),
+    [
+        ("case.approved", "closed", "approved", ("accepted", "")),
+        ("case.approved", "closed", "approved", ("closed", "refused")),
+        (REFUSED, "closed", "refused", ("closed", "approved")),
+        ("case.not-accepted", "not_accepted", "", ("submitted", "")),
+        ("case.lapsed", "lapsed", "", ("submitted", "")),
+        (REOPENED, "accepted", "", ("closed", "refused")),
+        ("case.photo-requested", "accepted", "", ("closed", "refused")),
+        ("case.evidence-answered", "accepted", "", ("withdrawn", "")),
+        ("reminder.result-waiting", "closed", "approved", ("accepted", "")),
+        ("reminder.certificate-ending", "closed", "approved", ("accepted", "")),
+    ],
+)
+def test_news_is_told_while_it_is_true(town, event, state, decision, then):
+    li = town.settle_in("li", email="", phone="")
+    number = town.tell(li, event, state=state, decision=decision)
+    assert town.waiting_letters() == [event]
+    town.register.cases[number] = type(town.register.cases[number])(then[0], decision=then[1] or None)
+    assert town.waiting_letters() == []
+
+
+def test_what_was_asked_twice_while_nothing_could_be_sent_is_told_once(town):
+    wang = town.settle_in("wang")
+    town.open(SMS)
+    town.run("UPDATE providers SET rests_until = now() + interval '1 hour'")
+    number = town.tell(wang, ASKED, state=WAITS)
+    town.tell(wang, ASKED, number, WAITS)
+    town.end_rests()
+    town.look()
+    assert town.heard(wang) == [(SMS, ASKED)]
+
+
+def test_an_approval_that_comes_back_after_it_was_revoked_is_not_told_again(town):
+    wang = town.settle_in("wang")
+    number = town.tell(wang, "case.approved", state="closed", decision="approved")
+    town.tell(wang, "case.result-revoked", number, "closed", "approved")
+    with town.database.transaction() as session:
+        mails = text("SELECT CAST(id AS text) FROM deliveries WHERE event = 'case.approved'")
+        delivery_receipts.settle(session, [Receipt(session.execute(mails).scalar(), MAIL, "5.1.1")])
+    town.look()
+    assert town.heard(wang) == [(MAIL, "case.approved"), (MAIL, "case.result-revoked")]
+
+
+def test_a_chat_that_works_again_after_a_month_brings_no_old_notices(town):
+    wang = town.settle_in("wang", wechat="wang-wechat")
+    town.carriers[WECHAT].fault = TextRefused("47003")
+    town.tell(wang, HAPPENED)
+    town.pass_hours(23)
+    assert town.deliveries(wang)[f"{HAPPENED} wechat"] == ("pending", "text 47003")
+    town.carriers[WECHAT].fault = None
+    town.open(MAIL, SMS, LETTER, WECHAT)
+    town.pass_hours(30 * 24)
+    town.tell(wang, "case.resumed")
+    assert [told.event for told in town.told if told.channel == WECHAT] == ["case.resumed"]
+    assert town.deliveries(wang)[f"{HAPPENED} wechat"] == ("failed", "expired")
+
+
+# What was stored before an upgrade
+
+
+def test_an_upgrade_sends_what_still_matters_and_nothing_old(town):
+    """The former release has told these people nothing, and has given up a digest."""
+    untold, done, inbox_only, told, digest = (town.settle_in(name) for name in ("li", "wu", "he", "xu", "yu"))
+    town.choose(untold, topics={"action": ["inbox", "sms"]})
+    town.choose(done, topics={"action": ["inbox", "sms"]})
+    town.choose(inbox_only, topics={"action": ["inbox"]})
+    town.choose(digest, digest="day")
+    for days, person in ((3, untold), (-3, done), (3, inbox_only), (3, told)):
+        for number in ("N-1", "N-1", "N-2"):
+            town.tell(person, ASKED, number, WAITS)
+        town.change(
+            "UPDATE messages SET answer_by = current_date + :days WHERE recipient = :person", days=days, person=person
+        )
+    for _ in range(2):
+        town.tell(digest, HAPPENED)
+    town.carriers[MAIL].dead.add(f"{digest}@example.org")
+    town.let_digests_come()
+    town.change("DELETE FROM deliveries WHERE recipient = ANY (:people) OR channel = 'sms'", people=[untold, done])
+    town.change(
+        "UPDATE deliveries SET created_at = now() - interval '8 days' WHERE id = ("
+        "SELECT id FROM deliveries WHERE recipient = :person AND channel = 'listed-mail' LIMIT 1)",
+        person=digest,
+    )
+    town.told.clear()
+    town.open(MAIL, SMS)
+    migration = import_module("services.notify.migrations.versions.0027_untold")
+    for statement in migration.STATEMENTS:
+        town.run(statement)
+    town.let_digests_come()
+    assert town.heard(untold) == [(MAIL, ASKED), (MAIL, ASKED)], "the last request of each case"
+    assert [town.heard(person) for person in (done, inbox_only, told)] == [[], [], []]
+    assert town.heard(digest) == [(SMS, HAPPENED)]
+
+
+def test_news_that_waits_for_a_digest_moves_with_the_account(town):
+    former, wang = town.settle_in("former"), town.settle_in("wang")
+    town.choose(former, digest="week")
+    town.tell(former, HAPPENED)
+    with town.database.transaction() as session:
+        store.move(session, former, wang)
+    town.let_digests_come()
+    assert town.heard(wang) == [(MAIL, "digest")]
+
+
+def test_news_that_waits_goes_by_the_channel_that_is_chosen_now(town):
+    wang = town.settle_in("wang")
+    town.choose(wang, digest="day")
+    town.tell(wang, HAPPENED)
+    town.choose(wang, digest="day", topics={"progress": ["sms"]})
+    town.look()
+    assert town.heard(wang) == [(SMS, HAPPENED)]
+    town.let_digests_come()
+    assert len(town.heard(wang)) == 1

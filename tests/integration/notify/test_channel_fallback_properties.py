@@ -1,0 +1,194 @@
+"""Whatever dies, ends or changes: who has a working channel hears what they must act on, once and in time, and hears
+nothing that is no longer true."""
+
+from __future__ import annotations
+
+import uuid
+from dataclasses import dataclass, field
+from typing import Any
+
+import pytest
+from hypothesis import HealthCheck, Phase, example, given, settings
+from hypothesis import strategies as st
+from sqlalchemy import text
+
+from chassis.db.database import Database
+from services.notify.channels.base import Away
+from services.notify.domain import LETTER, MAIL, SMS
+from services.notify.letters import commands as letters
+from services.notify.preferences.topics import ACTION, topic_of
+from tests.support.notify.recipients import ASKED, OFFICER, REFUSED, REOPENED, Town
+
+WAYS = (MAIL, SMS, LETTER)
+IN_TIME = 50
+"""Within how many hours somebody hears what they must act on, if one channel works all the time. Letters are looked at
+once a day."""
+
+IN_TIME_AFTER_OUTAGES = 100
+"""The same if the provider of another channel did not work. Its messages wait for a day, before a letter for three."""
+
+STEPS = (
+    (ASKED, "accepted", "correction_requested", ""),
+    ("case.corrected", "correction_requested", "accepted", ""),
+    ("case.lapsed", "correction_requested", "lapsed", ""),
+    ("case.approved", "accepted", "closed", "approved"),
+    (REFUSED, "accepted", "closed", "refused"),
+    (REOPENED, "closed lapsed", "accepted", ""),
+)
+"""What may happen to a case: the event, the states before it, the state after it, and the decision."""
+
+DEMANDING = {event for event, *_ in STEPS if topic_of(event) == ACTION}
+
+
+@dataclass
+class Life:
+    """A person with one case, and what has reached them (`heard`): ids of events, each with its channel.
+
+    - `works_since`: since which hour each way has worked without a break.
+    - `wants`: by how many channels the person wanted to hear the last event. 0 means only in the inbox.
+    """
+
+    town: Town
+    person: str
+    number: str = field(default_factory=lambda: str(uuid.uuid4()))
+    state: str = "accepted"
+    hour: int = 0
+    open: set[str] = field(default_factory=lambda: set(WAYS))
+    alive: set[str] = field(default_factory=lambda: set(WAYS))
+    away: set[str] = field(default_factory=set)
+    in_time: int = IN_TIME
+    works_since: dict[str, int] = field(default_factory=lambda: dict.fromkeys(WAYS, 0))
+    channels: tuple[str, ...] = (MAIL,)
+    last_event: str = ""
+    last_id: str = ""
+    last_hour: int = 0
+    wants: int = 1
+    heard: list[tuple[str, str]] = field(default_factory=list)
+    seen: int = 0
+
+    def happen(self, choice: int) -> None:
+        """Let one of the things happen that may happen to the case now."""
+        possible = [step for step in STEPS if self.state in step[1].split()]
+        event, _, after, decision = possible[choice % len(possible)]
+        self.state, self.last_event, self.last_hour, self.wants = after, event, self.hour, len(self.channels)
+        self.town.tell(self.person, event, self.number, after, decision)
+        self.last_id = self.town.last_event
+
+    def address(self, way: str, how: str) -> None:
+        """Let an address die, or work again. If it is `lost`, only later reports say that nothing arrives."""
+        known = self.town.register.people[self.person]
+        if way == LETTER:
+            # whoever has moved is still registered at the old address
+            self.alive = self.alive - {LETTER} if how != "works" else self.alive | {LETTER}
+        else:
+            carrier, address = self.town.carriers[way], known.email if way == MAIL else known.phone
+            for kind, addresses in (("dead", carrier.dead), ("lost", carrier.lost)):
+                (addresses.add if how == kind else addresses.discard)(address)
+            self.alive = self.alive | {way} if how == "works" else self.alive - {way}
+        self.note_change()
+
+    def contract(self, ways: set[str]) -> None:
+        self.open = ways
+        self.town.open(*ways)
+        self.note_change()
+
+    def outage(self, way: str, how: str) -> None:
+        """Let a provider refuse our account, as after an unpaid bill, or take messages again."""
+        self.town.carriers[way].fault = None if how == "works" else Away("account")
+        self.away = self.away - {way} if how == "works" else self.away | {way}
+        self.in_time = IN_TIME_AFTER_OUTAGES
+        self.note_change()
+
+    def note_change(self) -> None:
+        working = self.open & self.alive - self.away
+        self.works_since = {way: self.works_since.get(way, self.hour) for way in working}
+
+    def choose(self, channels: tuple[str, ...], digest: str | None, is_quiet: bool) -> None:
+        offered = [way for way in channels if way in self.open or way == MAIL]
+        topics = {ACTION: ["inbox", *offered], "progress": offered}
+        quiet = {"from": "00:00", "until": "23:59"} if is_quiet else None
+        self.town.choose(self.person, topics=topics, digest=digest, quiet_hours=quiet)
+        self.channels = tuple(offered)
+
+    def wait(self, hours: int) -> None:
+        self.hour += hours
+        self.town.pass_hours(hours)
+        if LETTER in self.open:
+            self.post()
+
+    def post(self) -> None:
+        """Print and post the letters as officers do every day. What cannot be delivered comes back."""
+        for letter in self.town.print_letters():
+            if LETTER in self.alive:
+                self.hear(LETTER, letter["letter"].replace("-", "").lower())
+            else:
+                letters.note_return(self.town.database, OFFICER, letter["letter"], "moved")
+        self.town.look()
+
+    def hear(self, channel: str, delivery: str) -> None:
+        """Note that a message has arrived. `delivery` is the beginning of its id, without hyphens."""
+        query = text(
+            "SELECT event, CAST(event_id AS text) AS event_id FROM deliveries"
+            " WHERE recipient = :person AND replace(CAST(id AS text), '-', '') LIKE :id"
+        )
+        with self.town.database.transaction() as session:
+            row = session.execute(query, {"id": f"{delivery}%", "person": self.person}).one()
+        if row.event in DEMANDING:
+            assert row.event_id == self.last_id, f"{row.event} is no longer true"
+            self.heard.append((row.event_id, channel))
+
+    def check(self) -> None:
+        for told in self.town.told[self.seen :]:
+            self.hear(told.channel, told.id.replace("-", ""))
+        self.seen = len(self.town.told)
+        if self.last_event not in DEMANDING:
+            return
+        ways = [channel for event, channel in self.heard if event == self.last_id]
+        assert len(ways) == len(set(ways)) <= max(1, self.wants), "nobody hears the same twice"
+        hours = [self.hour - max(since, self.last_hour) for since in self.works_since.values()]
+        if self.wants and any(waited >= self.in_time for waited in hours):
+            assert ways, f"{self.last_event} was not heard"
+
+
+ways = st.sets(st.sampled_from(WAYS), min_size=1)
+changes = st.one_of(
+    st.tuples(st.just("address"), st.sampled_from(WAYS), st.sampled_from(["dead", "lost", "works"])),
+    st.tuples(st.just("outage"), st.sampled_from([MAIL, SMS]), st.sampled_from(["away", "works"])),
+    st.tuples(st.just("contract"), ways),
+    st.tuples(
+        st.just("choose"),
+        st.lists(st.sampled_from(WAYS), unique=True).map(tuple),
+        st.sampled_from([None, "day", "week"]),
+        st.booleans(),
+    ),
+)
+happens = st.tuples(st.just("happen"), st.integers(0, 2))
+waits = st.tuples(st.just("wait"), st.sampled_from([1, 26, 80]))
+acts = st.one_of(changes, changes, happens, happens, waits)
+
+
+@pytest.mark.slow
+@settings(
+    max_examples=settings().max_examples // 10,
+    phases=[Phase.explicit, Phase.reuse, Phase.generate, Phase.shrink],
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
+)
+@given(st.lists(acts, min_size=4, max_size=14))
+@example([("choose", (SMS,), None, False), ("contract", {MAIL, LETTER}), ("happen", 0)])
+@example([("choose", (MAIL,), "day", True), ("address", MAIL, "dead"), ("happen", 0)])
+@example([("address", MAIL, "dead"), ("address", SMS, "dead"), ("happen", 2), ("happen", 0)])
+@example(
+    [("choose", (MAIL, LETTER), None, False), ("address", MAIL, "dead"), ("address", LETTER, "dead"), ("happen", 0)]
+)
+@example([("choose", (MAIL, SMS), None, False), ("address", MAIL, "lost"), ("address", SMS, "lost"), ("happen", 0)])
+def test_who_can_be_reached_hears_what_is_true_once_and_in_time(
+    notify_database: Database, acts: list[tuple[Any, ...]]
+) -> None:
+    town = Town(notify_database)
+    try:
+        life = Life(town, town.settle_in("wang"))
+        for name, *values in (*acts, ("wait", 26), ("wait", 26), ("wait", 80)):
+            getattr(life, name)(*values)
+            life.check()
+    finally:
+        town.close()

@@ -1,0 +1,231 @@
+"""Operators change the texts of messages. What they publish is sent, and nobody can put anything else into a text."""
+
+import threading
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+
+import pytest
+from sqlalchemy import text
+
+from contracts.actors import Actor
+from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from services.notify import store as messages
+from services.notify.custom_templates import commands
+from services.notify.custom_templates.cache import LiveTexts
+from services.notify.deliveries import NEWS
+from services.notify.domain import INBOX, MAIL
+from services.notify.preferences.topics import GATHERED
+from services.notify.rendering import LOCALES, shipped
+from services.notify.sender.content_lookup import News, Trials
+from tests.support.checks.sql_counter import counting
+from tests.support.fakes.mail_delivery import Directory, MailServer, Office
+
+OLGA = Actor("olga", "web", roles=("operator",))
+EVENT = "case.accepted"
+
+
+def texts(subject="Hello {{ number }}", body="Until {{ until or 'some day' }}"):
+    return {locale: {"subject": subject, "body": body} for locale in LOCALES}
+
+
+class Desk:
+    """An operator who changes texts of messages, and a sender that uses them."""
+
+    def __init__(self, database, server):
+        self.office = Office(database)
+        self.office.run("TRUNCATE message_texts")
+        self.server = server
+        live, directory = LiveTexts(database, lambda: 0.0), Directory()
+        live.is_fresh = lambda: False
+        contents = {
+            NEWS: News(directory, "https://hall.example", live),
+            commands.TEST: Trials(directory, "https://hall.example", live),
+        }
+        self.sender = self.office.sender({"mail": [server.provider()]}, contents)
+
+    def do(self, command, *arguments, actor=OLGA):
+        with self.office.database.transaction() as session:
+            return command(session, actor, *arguments)
+
+    def save(self, said=None, channel="", event=EVENT):
+        return self.do(commands.save_text, event, channel, said or texts(), {})["version"]
+
+    def subjects(self):
+        """Send somebody the message whose text was changed. Return the subjects of all mails that have arrived since.
+        Mails with which operators test a text are included."""
+        self.server.received.clear()
+        notice = messages.Notice(str(uuid.uuid4()), EVENT, "wang", datetime.now(UTC), "N-1", "elderly-card")
+        with self.office.database.transaction() as session:
+            messages.tell(session, notice, [MAIL])
+        self.office.send(self.sender)
+        return [str(mail["Subject"]) for mail in self.server.received]
+
+
+@pytest.fixture
+def desk(notify_database):
+    server = MailServer()
+    server.start()
+    desk = Desk(notify_database, server)
+    yield desk
+    desk.office.run("TRUNCATE message_texts")
+    desk.office.close()
+    server.stop()
+
+
+def test_a_text_is_used_when_it_is_published_and_a_delivery_names_its_version(desk):
+    first = desk.save()
+    assert desk.subjects()[0].startswith("您的申請材料齊全，已開始辦理")
+    desk.do(commands.publish_text, EVENT, "", first)
+    assert desk.subjects() == ["Hello N-1"]
+    with desk.office.database.transaction() as session:
+        versions = session.execute(text("SELECT text_version FROM deliveries ORDER BY created_at")).scalars().all()
+    assert versions == [None, first]
+    by_mail = desk.save(texts("By mail"), "mail")
+    desk.do(commands.publish_text, EVENT, "mail", by_mail)
+    assert desk.subjects() == ["By mail"]
+    desk.do(commands.publish_text, EVENT, "mail", None)
+    desk.do(commands.publish_text, EVENT, "", None)
+    assert desk.subjects()[0].startswith("您的申請材料齊全，已開始辦理")
+
+
+def test_an_operator_reads_a_text_before_anybody_else(desk):
+    version = desk.save()
+    desk.do(commands.send_test, EVENT, "mail", version, None)
+    said = dict(zip(["test", "told"], sorted(desk.subjects(), key=lambda each: "Hello" not in each), strict=True))
+    assert said["test"] == "Hello 202701010000018"
+    assert said["told"].startswith("您的申請材料齊全，已開始辦理")
+
+
+def test_an_operator_tries_a_text_with_cases_of_their_own_only(desk):
+    version = desk.save(texts("Try {{ number }}: {{ item }}"))
+    for subject, number in ((OLGA.subject, "N-7"), ("wang", "N-8")):
+        notice = messages.Notice(
+            str(uuid.uuid4()), "case.submitted", subject, datetime.now(UTC), number, "elderly-card"
+        )
+        with desk.office.database.transaction() as session:
+            messages.tell(session, notice, [INBOX])
+        desk.do(commands.send_test, EVENT, "mail", version, number)
+    tried = sorted(each for each in desk.subjects() if each.startswith("Try"))
+    assert tried == ["Try 202701010000018: 居住證申領", "Try N-7: 敬老優待證"]
+
+
+@pytest.mark.parametrize("event", commands.offered())
+def test_every_shipped_text_could_be_saved(desk, event):
+    own = {locale: dict(shipped(event, locale)) for locale in LOCALES}
+    assert desk.save(own, event=event) == 1
+
+
+@pytest.mark.parametrize(
+    ("body", "rule"),
+    [
+        ("", "required"),
+        ("x" * 5_001, "maxLength"),
+        ("{{ number", "template"),
+        ("{% if until %}never closed", "template"),
+        ("{{ name }}", "field"),
+        ("{{ number.__class__.__mro__ }}", "template"),
+        ("{{ number['x'] }}", "template"),
+        ("{{ ''.join(missing) }}", "template"),
+        ("{{ number|upper }}", "template"),
+        ("{{ 'x' * 1000000000 }}", "template"),
+        ("{% for a in missing %}{% for b in missing %}x{% endfor %}{% endfor %}", "template"),
+        ("{% set a = 1 %}x", "template"),
+        ("{% include 'en.yaml' %}", "template"),
+        ("{% macro a() %}{% endmacro %}", "template"),
+    ],
+)
+def test_a_text_has_fields_and_conditions_and_nothing_else(desk, body, rule):
+    with pytest.raises(InvalidInput) as refused:
+        desk.save(texts(body=body) if body else texts() | {"en": {"subject": "x", "body": ""}})
+    assert {fault["rule"] for fault in refused.value.faults} == {rule}
+    assert desk.do(commands.get_text, EVENT, "")["versions"] == []
+
+
+def test_what_is_escalated_has_own_words_in_the_inbox_alone(desk):
+    event = "case.escalated"
+    assert desk.do(commands.get_text, event, "mail")["channels"] == ["inbox"]
+    desk.do(commands.publish_text, event, "", desk.save(event=event))
+    assert desk.do(commands.get_text, event, "inbox")["channels"] == ["inbox", ""]
+    with pytest.raises(InvalidInput):
+        desk.save(channel="mail", event=event)
+    # this event has no message in an inbox
+    assert "work.escalating-department" not in [each["event"] for each in desk.do(commands.list_texts)]
+
+
+def test_only_operators_change_texts_and_only_of_events_that_are_told(desk):
+    officer = Actor("dan", "web", roles=("officer",))
+    with pytest.raises(NotPermitted):
+        desk.do(commands.save_text, EVENT, "", texts(), {}, actor=officer)
+    with pytest.raises(NotFound):
+        desk.save(event="case.unheard-of")
+    with pytest.raises(NotFound):
+        desk.do(commands.publish_text, EVENT, "", 7)
+    with pytest.raises(InvalidInput):
+        desk.save(channel="pigeon")
+
+
+def test_a_text_message_is_the_text_that_was_written_for_it_and_its_parts_are_counted():
+    shown = commands.preview(EVENT, "sms", texts(body="Accepted: {{ number }}"), None, {}, "https://hall.example", "7")
+    assert shown["en"]["body"] == "Accepted: 7"
+    assert shown["en"]["parts"] == 1
+    long = commands.preview(EVENT, "sms", texts(body="长" * 71), None, {}, "https://hall.example", "7")
+    assert long["zh-Hans"]["parts"] == 2
+
+
+@pytest.mark.parametrize("event", [event for event in commands.offered() if event not in GATHERED])
+def test_every_shipped_text_can_become_a_text_message(desk, event):
+    beginning = desk.do(commands.get_text, event, "sms")["texts"]
+    assert desk.save(beginning, "sms", event) == 1
+
+
+def test_messages_that_find_the_texts_old_at_the_same_moment_read_them_once(notify_database):
+    live = LiveTexts(notify_database)
+    start = threading.Barrier(8)
+
+    def refresh(_):
+        start.wait()
+        live.refresh()
+
+    with counting(notify_database) as statements, ThreadPoolExecutor(8) as pool:
+        list(pool.map(refresh, range(8)))
+    assert len(statements) == 1
+
+
+@pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
+def test_two_operators_who_change_one_text_lose_nothing(desk):
+    def save(said, read):
+        return desk.do(commands.save_text, EVENT, "", said, {}, read)["version"]
+
+    first = save(texts(body="Bring your card."), commands.SHIPPED)
+    with pytest.raises(TextChanged) as refused:
+        save(texts(body="We are open on Saturdays."), commands.SHIPPED)
+    assert refused.value.args == ("text", EVENT, first)
+    # the same form was sent twice, with no other change in between
+    assert save(texts(body="Bring your card."), commands.SHIPPED) == first
+    # a text for another channel is not a newer version of this one
+    desk.save(channel="mail")
+    second = save(texts(body="Bring your card. We are open on Saturdays."), first)
+    assert len(desk.do(commands.get_text, EVENT, "")["versions"]) == 2
+    # an operator who saw the shipped text in use has not seen that the second version replaced it
+    desk.do(commands.publish_text, EVENT, "", second, commands.SHIPPED)
+    for version in (first, None):
+        with pytest.raises(TextChanged):
+            desk.do(commands.publish_text, EVENT, "", version, commands.SHIPPED)
+    desk.do(commands.publish_text, EVENT, "", second, commands.SHIPPED)
+    desk.do(commands.publish_text, EVENT, "", None, second)
+    # a program that does not name the version that it has seen works as before
+    desk.do(commands.publish_text, EVENT, "", first)
+    assert desk.save() > second
+
+
+def test_of_several_who_save_at_once_one_is_first(desk):
+    def save(number):
+        try:
+            return desk.do(commands.save_text, EVENT, "", texts(body=f"Text {number}"), {}, commands.SHIPPED)["version"]
+        except TextChanged:
+            return None
+
+    with ThreadPoolExecutor(4) as pool:
+        saved = list(pool.map(save, range(4)))
+    assert [version for version in saved if version] == [1]

@@ -1,0 +1,269 @@
+"""What happened to a message: asked with the service's queries and with `onehall delivery`, in PostgreSQL."""
+
+import json
+import uuid
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+from sqlalchemy import text, update
+
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.errors import NotPermitted
+from contracts.events import CaseSubmitted, RatingInvited, RectificationAnswered
+from services.notify import commands, delivery_receipts, delivery_tracking, store
+from services.notify.channels.base import Receipt
+from services.notify.domain import MAIL
+from services.notify.sender import store as deliveries
+from services.notify.sender.claims import Outcome
+from tests.support.servers.command_line import call_command
+
+AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
+CLERK, OPERATOR = (Actor(subject=role, client="web", roles=(role,)) for role in ("clerk", "operator"))
+
+
+class Told:
+    """A citizen who gets messages about a case, in the inbox and by mail."""
+
+    def __init__(self, database):
+        self.database = database
+        self.number = f"N-{uuid.uuid4().hex}"
+        self.wang = Actor(subject=f"wang-{uuid.uuid4()}", client="web")
+        event = CaseSubmitted(self.number, "elderly-card", "civil-affairs", "330100", "benefit", self.wang.subject)
+        with database.transaction() as session:
+            commands.tell_applicant(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "citizen", event))
+
+    def list(self, actor, case=None):
+        with self.database.transaction() as session:
+            found = delivery_tracking.list_of_case(session, actor, self.number, case)
+        return {each["channel"]: each for each in found["items"]}
+
+    def end(self, status, error=None, next_attempt_at=None):
+        """Save the result of an attempt to send the mail, as the sender does."""
+        with self.database.transaction() as session:
+            claims = [each for each in deliveries.claim(session, {MAIL: 10_000}, 60) if each.number == self.number]
+            deliveries.settle(session, [(claim, Outcome(status, next_attempt_at, error)) for claim in claims])
+
+
+@pytest.fixture
+def told(notify_database):
+    return Told(notify_database)
+
+
+def test_each_message_says_what_became_of_it(told):
+    seen = told.list(told.wang, {"number": told.number})
+    assert (seen["inbox"]["status"], seen["inbox"]["sent_at"]) == ("sent", "2026-03-04T05:06:07Z")
+    assert (seen["mail"]["status"], seen["mail"]["attempts"], seen["mail"]["reason"]) == ("waiting", 0, None)
+    assert seen["mail"]["next_try"]
+    told.end("pending", "MailDeferred 451", datetime(2026, 3, 5, tzinfo=UTC))
+    mail = told.list(OPERATOR)["mail"]
+    assert (mail["status"], mail["reason"], mail["next_try"]) == ("waiting", "deferred 451", "2026-03-05T00:00:00Z")
+    told.end("sent")
+    mail = told.list(OPERATOR)["mail"]
+    assert (mail["status"], mail["reason"], mail["next_try"]) == ("sent", None, None)
+
+
+def test_it_is_for_who_may_see_the_case(told):
+    for actor in (told.wang, CLERK):
+        for case in (None, {}, {"number": "another"}):
+            with pytest.raises(NotPermitted):
+                told.list(actor, case)
+    assert set(told.list(CLERK, {"number": told.number})) == {"inbox", "mail"}
+    stranger = Actor(subject="stranger", client="web")
+    assert told.list(stranger, {"number": told.number}) == {}
+
+
+def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(told):
+    about = (told.number, "elderly-card", "civil-affairs", "330100")
+    invited = RatingInvited(*about, "benefit", told.wang.subject)
+    answered = RectificationAnswered("r", *about, told.wang.subject)
+    with told.database.transaction() as session:
+        for tell, event in ((commands.tell_applicant, invited), (commands.tell_rater, answered)):
+            tell(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "system", event))
+        seen = {
+            actor.act: {
+                each["event"]
+                for each in delivery_tracking.list_of_case(session, actor, told.number, {"number": told.number})[
+                    "items"
+                ]
+            }
+            for actor in (told.wang, replace(told.wang, act="agent"))
+        }
+    assert seen == {None: {"case.submitted", "rating.invited", "rectification.answered"}, "agent": {"case.submitted"}}
+
+
+@pytest.fixture
+def onehall(notify_database, identity_database):
+    """A function that runs `onehall delivery` with these arguments, and returns its exit code and its output."""
+    environment = {
+        "ONEHALL_ENVIRONMENT": "local",
+        "ONEHALL_BASE_URL": "http://127.0.0.1",
+        "ONEHALL_NOTIFY_DATABASE_URL": notify_database.url,
+        "ONEHALL_IDENTITY_DATABASE_URL": identity_database.url,
+    }
+
+    def run(*arguments):
+        code, output, errors = call_command(environment, "delivery", *arguments)
+        return code, output or errors
+
+    return run
+
+
+def test_what_was_given_up_is_listed_and_sent_again(told, onehall):
+    told.end("failed", "refused 550")
+    for which in (("--case", told.number), ("--account", told.wang.subject)):
+        code, listed = onehall("list", "--failed", *which)
+        (line,) = listed.splitlines()
+        id_, _, *facts = line.split("\t")
+        assert (code, facts) == (0, ["mail", "case.submitted", told.number, "failed", "1", "refused 550"])
+    shown = json.loads(onehall("show", id_)[1])
+    assert (shown["recipient"], shown["last_error"]) == (told.wang.subject, "refused 550")
+    assert onehall("retry", id_) == (0, "1 of 1 messages are sent again\n")
+    assert told.list(OPERATOR)["mail"]["status"] == "waiting"
+    assert onehall("retry", id_) == (0, "0 of 1 messages are sent again\n")
+
+
+def test_a_message_counts_as_given_up_until_it_is_sent(told):
+    """The alert `DeliveriesGivenUp` ends when nothing is left to do."""
+
+    def given_up():
+        with told.database.transaction() as session:
+            return delivery_tracking.count_given_up(session)
+
+    before = given_up()
+    with told.database.transaction() as session:
+        session.execute(
+            text("UPDATE deliveries SET next_attempt_at = now() - interval '2 hours' WHERE number = :number"),
+            {"number": told.number},
+        )
+    told.end("failed", "refused 550")
+    assert given_up() == before + 1, "it was given up now, however long it had waited"
+    with told.database.transaction() as session:
+        (mail,) = delivery_tracking.find(session, delivery_tracking.Wanted(told.number, failed=True))
+        delivery_tracking.retry(session, [mail.id])
+    told.end("sent")
+    assert given_up() == before
+
+
+def test_nobody_is_told_twice_who_was_told_on_another_channel(told, onehall):
+    told.end("failed", "refused 550")
+    with told.database.transaction() as session:
+        (failed,) = delivery_tracking.find(session, delivery_tracking.Wanted(told.number, failed=True))
+        session.execute(
+            text(
+                "INSERT INTO deliveries (id, event_id, event, recipient, number, channel, status, sent_at)"
+                " SELECT gen_random_uuid(), event_id, event, recipient, number, 'sms', 'sent', now()"
+                " FROM deliveries WHERE id = CAST(:id AS uuid)"
+            ),
+            {"id": failed.id},
+        )
+        assert failed.id not in {each["id"] for each in delivery_tracking.list_given_up(session, OPERATOR)["items"]}
+    onehall("retry", "--all")
+    assert told.list(OPERATOR)["mail"]["status"] == "failed"
+    assert failed.id in onehall("list", "--failed")[1], "an operator still sees the fault"
+    assert onehall("retry", failed.id) == (0, "1 of 1 messages are sent again\n")
+
+
+@pytest.mark.parametrize("command", ["list", "show"])
+def test_who_is_looked_at_on_the_command_line_finds_it_in_the_access_log(told, onehall, identity_database, command):
+    def looks():
+        with identity_database.transaction() as session:
+            found = text("SELECT what, role, channel, purpose FROM access_log WHERE account = :account")
+            return [tuple(row) for row in session.execute(found, {"account": told.wang.subject})]
+
+    assert onehall("list", "--case", told.number)[0] == 0
+    assert looks() == [], "a list by case does not say to whom the messages went"
+    with told.database.transaction() as session:
+        sent = str(next(row.id for row in delivery_tracking.find(session, delivery_tracking.Wanted(told.number))))
+    assert onehall(*(["list", "--account", told.wang.subject] if command == "list" else ["show", sent]))[0] == 0
+    assert looks() == [("deliveries", "operator", "command-line", "administration")]
+
+
+def test_nothing_that_was_mistyped_is_kept(onehall, identity_database):
+    mistyped = f"+86139{uuid.uuid4().int % 10**8:08}"
+    assert onehall("list", "--account", mistyped)[0] == 2
+    with identity_database.transaction() as session:
+        found = session.execute(text("SELECT count(*) FROM access_log WHERE account = :said"), {"said": mistyped})
+        assert found.scalar_one() == 0
+
+
+@pytest.mark.parametrize(
+    ("arguments", "says"),
+    [
+        (["list"], "say which"),
+        (["retry"], "--all"),
+        (["retry", str(uuid.uuid4()), "--all"], "--all"),
+        (["show", "7"], "not a valid UUID"),
+        (["show", str(uuid.uuid4())], "onehall delivery list"),
+    ],
+)
+def test_a_command_that_says_too_little_is_told_what_to_say(onehall, arguments, says):
+    code, told = onehall(*arguments)
+    assert code == 2
+    assert says in told
+
+
+def test_operators_see_what_was_given_up_and_send_it_again(told):
+    told.end("failed", "refused 550")
+
+    def given_up(actor=OPERATOR):
+        with told.database.transaction() as session:
+            return [
+                each["id"]
+                for each in delivery_tracking.list_given_up(session, actor)["items"]
+                if each["number"] == told.number
+            ]
+
+    (lost,) = given_up()
+    for actor in (CLERK, told.wang):
+        with pytest.raises(NotPermitted):
+            given_up(actor)
+    with told.database.transaction() as session:
+        assert delivery_tracking.retry_given_up(session, OPERATOR, [lost, "nonsense"]) == 1
+    assert given_up() == []
+
+
+def test_deliveries_are_kept_for_as_long_as_the_setting_says(told):
+    told.end("sent")
+    with told.database.transaction() as session:
+        session.execute(
+            text("UPDATE deliveries SET created_at = now() - interval '40 days' WHERE number = :number"),
+            {"number": told.number},
+        )
+    delivery_tracking.prune(told.database, 41)
+    assert set(told.list(OPERATOR)) == {"inbox", "mail"}
+    delivery_tracking.prune(told.database, 39)
+    assert set(told.list(OPERATOR)) == {"inbox"}
+
+
+def test_what_has_arrived_is_told_apart_from_what_was_only_sent(told, onehall):
+    told.end("sent")
+
+    def status():
+        by_channel = {
+            line.split("\t")[2]: line.split("\t")[5] for line in onehall("list", "--case", told.number)[1].splitlines()
+        }
+        return by_channel["mail"], told.list(OPERATOR)["mail"]["status"]
+
+    assert status() == ("sent", "sent")
+    with told.database.transaction() as session:
+        named = update(store.deliveries).where(store.deliveries.c.number == told.number).values(provider="mail")
+        session.execute(named)
+        delivery_receipts.settle(session, [Receipt(told.list(OPERATOR)["mail"]["id"], "mail")])
+    assert status() == ("delivered", "delivered")
+
+
+def test_what_waits_for_a_browser_that_most_people_do_not_have_is_not_shown(told):
+    with told.database.transaction() as session:
+        notice = store.Notice(str(uuid.uuid4()), "case.accepted", told.wang.subject, AT, told.number, "elderly-card")
+        session.execute(text("INSERT INTO providers (name) VALUES ('push') ON CONFLICT DO NOTHING"))
+        store.tell(session, notice, ["push"])
+        session.execute(text("DELETE FROM providers WHERE name = 'push'"))
+    for error in (None, "quiet"):
+        with told.database.transaction() as session:
+            session.execute(
+                text("UPDATE deliveries SET last_error = :error WHERE channel = 'push' AND number = :number"),
+                {"error": error, "number": told.number},
+            )
+        assert set(told.list(told.wang, {"number": told.number})) == {"inbox", "mail"}

@@ -1,0 +1,162 @@
+"""The inbox as people read it: one thread for each matter, and a mark for what is new since they last looked."""
+
+from __future__ import annotations
+
+import uuid
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from chassis.db.database import Database
+from contracts import security
+from contracts.envelope import Envelope
+from contracts.events import CaseAccepted, CaseApproved, CaseSubmitted, CorrectionRequested
+from services.notify import commands, inbox_threads, store
+from services.notify.domain import INBOX
+from tests.support.checks.sql_counter import counting
+
+AT = datetime(2026, 12, 1, 8, tzinfo=UTC)
+NAMES = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}
+
+
+class Inbox:
+    def __init__(self, database: Database) -> None:
+        self.database = database
+        self.owner = f"wang-{uuid.uuid4()}"
+        self.now = AT
+
+    def tell(self, event: str, number: str | None = None, item: str | None = None, **more: Any) -> None:
+        self.now += timedelta(hours=1)
+        notice = store.Notice(str(uuid.uuid4()), event, self.owner, self.now, number, item, **more)
+        with self.database.transaction() as session:
+            store.tell(session, notice, [INBOX])
+
+    def hear(self, event: Any) -> None:
+        self.now += timedelta(hours=1)
+        with self.database.transaction() as session:
+            commands.tell_applicant(session, Envelope(str(uuid.uuid4()), 1, self.now, "web", "citizen", event))
+
+    def warn(self, change: str) -> None:
+        self.now += timedelta(hours=1)
+        notice = store.Notice(str(uuid.uuid4()), "account.security-changed", self.owner, self.now)
+        with self.database.transaction() as session:
+            store.add_notice(session, notice, change, "notice-1", [])
+
+    def open(self, cursor: str | None = None, limit: int = 20) -> dict[str, Any]:
+        with self.database.transaction() as session:
+            page = inbox_threads.open_inbox(session, self.owner, cursor, limit)
+        return inbox_threads.present_threads(page, lambda item: NAMES, "https://hall.example")
+
+    @property
+    def unread(self) -> int:
+        with self.database.transaction() as session:
+            return inbox_threads.count_unread(session, self.owner)
+
+
+@pytest.fixture
+def inbox(notify_database: Database) -> Inbox:
+    return Inbox(notify_database)
+
+
+def titles(thread: dict[str, Any]) -> list[str]:
+    return [message["title"]["zh-Hans"] for message in thread["messages"]]
+
+
+def test_each_matter_is_one_thread_with_its_newest_word_in_front(inbox: Inbox) -> None:
+    about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
+    inbox.hear(CaseSubmitted("N-1", *about))
+    inbox.hear(CaseSubmitted("N-2", *about))
+    inbox.hear(CaseAccepted("N-1", *about))
+    inbox.tell("message.received", "k7mq-4xhd-w2pn")
+    inbox.hear(CorrectionRequested("N-2", *about, until="2027-01-06"))
+    inbox.tell("message.answered", "k7mq-4xhd-w2pn")
+    answered, corrected, accepted = inbox.open()["items"]
+    assert (answered["message"], answered["name"], answered["number"]) == ("k7mq-4xhd-w2pn", None, None)
+    assert titles(answered) == ["部门答复了您的留言", "我们已收到您的留言"]
+    assert (corrected["message"], corrected["name"], corrected["number"]) == (None, NAMES, "N-2")
+    assert titles(corrected) == ["您的申请需要补充材料，请在1月6日前补交", "已收到您的申请"]
+    assert "2027年1月6日星期三" in corrected["messages"][0]["body"]["zh-Hans"], "the message says what to do by when"
+    assert titles(accepted) == ["您的申请材料齐全，已开始办理", "已收到您的申请"]
+    assert not [title for thread in (corrected, accepted) for title in titles(thread) if "N-" in title]
+
+
+def test_changes_of_security_are_one_thread_and_other_news_stands_alone(inbox: Inbox) -> None:
+    inbox.warn(security.PASSWORD_CHANGED)
+    inbox.tell("draft.expired", item="elderly-card")
+    inbox.tell("draft.expired", item="elderly-card")
+    for _ in range(2):
+        inbox.tell("work.shared", "30")
+    inbox.warn(security.NEW_DEVICE)
+    shown = inbox.open()["items"]
+    assert [len(thread["messages"]) for thread in shown] == [2, 1, 1, 1, 1]
+    assert shown[0]["messages"][0]["notice"] == "notice-1"
+
+
+def test_who_has_looked_has_read_what_was_shown_and_sees_what_was_new(inbox: Inbox) -> None:
+    for event in ("case.submitted", "case.accepted"):
+        inbox.tell(event, "N-1", "elderly-card")
+    inbox.tell("case.submitted", "N-2", "elderly-card")
+    assert inbox.unread == 2, "two threads are unread, although there are three messages"
+    assert [thread["is_new"] for thread in inbox.open()["items"]] == [True, True]
+    assert inbox.unread == 0
+    inbox.tell("case.approved", "N-1", "elderly-card")
+    assert inbox.unread == 1
+    assert [thread["is_new"] for thread in inbox.open()["items"]] == [True, False]
+    assert [thread["is_new"] for thread in inbox.open()["items"]] == [False, False]
+
+
+def test_what_is_on_later_pages_stays_unread_until_they_are_opened(inbox: Inbox) -> None:
+    """Somebody who comes back after months has more news than one page shows."""
+    for number in range(5):
+        inbox.tell("case.submitted", f"N-{number}", "elderly-card")
+    inbox.warn(security.NEW_DEVICE)
+    inbox.tell("case.accepted", "N-0", "elderly-card")
+    cursor, left = None, []
+    for _ in range(3):
+        page = inbox.open(cursor, 2)
+        assert [thread["is_new"] for thread in page["items"]] == [True, True]
+        assert page["unread"] == inbox.unread
+        cursor = page["next"]
+        left.append(page["unread"])
+    assert (left, cursor) == ([4, 2, 0], None)
+
+
+def test_who_does_not_want_to_open_later_pages_marks_all_as_read(inbox: Inbox) -> None:
+    for number in range(3):
+        inbox.tell("case.submitted", f"N-{number}", "elderly-card")
+    assert inbox.open(limit=1)["unread"] == 2
+    with inbox.database.transaction() as session:
+        inbox_threads.mark_all_read(session, f"another-{inbox.owner}")
+        assert inbox_threads.count_unread(session, inbox.owner) == 2
+        inbox_threads.mark_all_read(session, inbox.owner)
+    assert inbox.unread == 0
+
+
+def test_threads_come_page_by_page_and_none_twice(inbox: Inbox) -> None:
+    for event in ("case.submitted", "case.accepted"):
+        for number in range(5):
+            inbox.tell(event, f"N-{number}", "elderly-card")
+    numbers, cursor = [], None
+    while True:
+        page = inbox.open(cursor, 2)
+        numbers += [thread["number"] for thread in page["items"]]
+        if (cursor := page["next"]) is None:
+            break
+    assert numbers == ["N-4", "N-3", "N-2", "N-1", "N-0"]
+
+
+def test_many_threads_take_one_statement(inbox: Inbox) -> None:
+    for number in range(10):
+        inbox.tell("case.submitted", f"N-{number}", "elderly-card")
+    with counting(inbox.database) as statements:
+        inbox.open()
+    assert len(statements) == 1
+
+
+def test_what_lies_long_ago_is_left_out_of_a_thread(inbox: Inbox) -> None:
+    about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
+    for _ in range(inbox_threads.MOST_OLDER + 5):
+        inbox.hear(CaseApproved("N-1", *about))
+    [thread] = inbox.open()["items"]
+    assert len(thread["messages"]) == inbox_threads.MOST_OLDER + 1

@@ -1,0 +1,444 @@
+"""Codes, from the moment they are issued to a mail server and a provider of text messages, with PostgreSQL."""
+
+from __future__ import annotations
+
+import re
+import socket
+import uuid
+from collections.abc import Collection, Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any, cast
+
+import httpx2
+import pytest
+from pydantic import SecretStr
+from sqlalchemy import select
+
+from chassis.db.database import Database
+from contracts import security
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.events import CodeIssued, SecurityChanged
+from onehall.local.fakes import sms_provider
+from services.notify import commands, store
+from services.notify.api_client import ApiUnavailable
+from services.notify.deliveries import NEWS
+from services.notify.locales import LOCALES
+from services.notify.otp_client import Asked, Code, CodeClient, Taken
+from services.notify.preferences import commands as choices
+from services.notify.security_notice_client import NoticeClient
+from services.notify.sender.content_lookup import Codes, News, Notices
+from services.notify.sender.worker import DeliverySender
+from tests.support.fakes.mail_delivery import Directory, MailServer, Office, choose_sms, text_of
+from tests.support.fakes.sms_provider import Sms
+
+WANG = "+8613800000001"
+NEWS_TEMPLATES = sms_provider.SETTINGS["ONEHALL_SMS_NEWS_TEMPLATES"]
+
+
+class Book:
+    """Takes the place of the API from which the sender gets the codes. With `is_down`, it does not answer."""
+
+    def __init__(self) -> None:
+        self.codes: dict[str, Code | Taken] = {}
+        self.sent: list[str] = []
+        self.is_down = False
+
+    def find(self, challenges: Collection[str]) -> dict[str, Code | Taken]:
+        if self.is_down:
+            raise ApiUnavailable("down")
+        return {challenge: self.codes[challenge] for challenge in challenges if challenge in self.codes}
+
+    def confirm_sent(self, challenges: Collection[str]) -> None:
+        if self.is_down:
+            raise ApiUnavailable("down")
+        self.sent += challenges
+
+
+class Post(Office):
+    """Sends one-time codes in these tests, through a mail server and a provider of text messages. All tables are empty
+    at the beginning."""
+
+    def __init__(self, database: Database, sms: Sms, mail: MailServer) -> None:
+        super().__init__(database)
+        self.book = Book()
+        self.sms = sms
+        self.mail = mail
+        self.replica = self.another_replica()
+
+    def another_replica(self, **changes: Any) -> DeliverySender:
+        """Return another sender that works on the same messages, as a second process does. `changes` are other settings
+        for the provider of text messages."""
+        channels = {"mail": [self.mail.provider()], "sms": [self.sms.client(**changes)]}
+        return self.sender(channels, {"code": Codes(self.book, "https://hall.example")})
+
+    def send_due(self) -> None:
+        self.send(self.replica)
+
+    def issue(self, address: str, kind: str = "sms", code: str = "123456", locale: str = "en") -> str:
+        challenge = uuid.uuid4().hex
+        self.book.codes[challenge] = Code(address, code, locale, 5)
+        self.hear(self.event(challenge, kind))
+        return challenge
+
+    def take(self, address: str, kind: str = "sms", locale: str = "en") -> str:
+        """Add a code for an address that belongs to another account. The address then gets a notice in place of the
+        code."""
+        challenge = uuid.uuid4().hex
+        self.book.codes[challenge] = Taken(address, locale)
+        self.hear(self.event(challenge, kind))
+        return challenge
+
+    def event(self, challenge: str, kind: str) -> Envelope:
+        return Envelope(
+            id=str(uuid.uuid4()),
+            sequence=1,
+            time=datetime.now(UTC),
+            channel="web",
+            actor="system",
+            data=CodeIssued(challenge, kind),
+        )
+
+    def hear(self, envelope: Envelope) -> None:
+        with self.database.transaction() as session:
+            commands.send_code(session, envelope)
+
+
+@pytest.fixture
+def mail() -> Iterator[MailServer]:
+    server = MailServer()
+    server.start()
+    yield server
+    server.stop()
+
+
+@pytest.fixture
+def sms(tmp_path: Path) -> Iterator[Sms]:
+    sms = Sms(tmp_path / "sms")
+    yield sms
+    sms.server.shutdown()
+    sms.server.server_close()
+
+
+@pytest.fixture
+def post(notify_database: Database, sms: Sms, mail: MailServer) -> Iterator[Post]:
+    post = Post(notify_database, sms, mail)
+    yield post
+    post.close()
+
+
+def test_a_code_arrives_by_sms_once_and_is_told_as_sent(post):
+    challenge = post.issue(WANG)
+    post.send_due()
+    post.send_due()
+    [message] = post.sms.messages()
+    assert message["to"] == WANG
+    assert message["text"].endswith("Your code is 123456, good for 5 minutes. Tell it to nobody.")
+    assert post.book.sent == [challenge]
+    assert post.row(challenge).status == "sent"
+
+
+def test_a_taken_number_is_told_so_in_its_language_where_a_template_is_approved(post):
+    post.replica = post.another_replica(sms_taken_templates="zh-Hans=1000010,en=1000012")
+    challenge = post.take(WANG)
+    post.send_due()
+    [message] = post.sms.messages()
+    assert message["text"].endswith("Yours? Sign in. Not yours? Use an email address, or come to a counter.")
+    assert message["parameters"] == []
+    assert post.book.sent == [challenge]
+
+
+def test_without_a_template_for_it_a_taken_number_is_no_failure(post):
+    challenge = post.take(WANG)
+    post.send_due()
+    assert post.sms.messages() == []
+    assert challenge not in post.rows()
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_a_taken_mail_address_is_told_so(post, mail, locale):
+    post.take("wang@example.org", "mail", locale)
+    post.send_due()
+    [message] = mail.received
+    assert not re.search(r"[0-9]{6}", message["Subject"] + text_of(message))
+    assert len(text_of(message)) > 100
+
+
+class Answers:
+    """Takes the place of the client of the gateway's API. It has an answer for each address: the status and the
+    JSON."""
+
+    def __init__(self, **answers: Any) -> None:
+        self.answers, self.asked = answers, []
+
+    def post(self, address: str, body: dict[str, Any]) -> httpx2.Response:
+        self.asked.append((address, body["challenges"]))
+        status, said = self.answers[address.rpartition("/")[2]]
+        return httpx2.Response(status, json=said, request=httpx2.Request("POST", "http://api"))
+
+
+def test_what_is_no_code_may_say_something_else():
+    code = {"address": WANG, "code": "123456", "locale": "en", "seconds": 250}
+    api = Answers(
+        codes=(200, {"a": code}),
+        taken=(200, {"b": {"address": WANG, "kind": "sms", "locale": None}}),
+        announced=(200, {"d": {"address": WANG, "kind": "sms", "locale": "zh-Hant"}}),
+    )
+    found = CodeClient(cast(Any, api)).find({"a", "b", "c", "d"})
+    assert found == {"a": Code(WANG, "123456", "en", 5), "b": Taken(WANG, "zh-Hans"), "d": Asked(WANG, "zh-Hant")}
+    addresses = ["/api/v1/codes", "/api/v1/codes/taken", "/api/v1/codes/announced"]
+    assert api.asked == list(zip(addresses, [["a", "b", "c", "d"], ["b", "c", "d"], ["c", "d"]], strict=True))
+    CodeClient(cast(Any, api)).find({"a"})
+    assert len(api.asked) == 4, "no code is missing, so there is no second request"
+    # a gateway of the former release does not know these addresses
+    api.answers |= {"taken": (404, {}), "announced": (404, {})}
+    assert CodeClient(cast(Any, api)).find({"a", "b"}).keys() == {"a"}
+
+
+def test_a_rush_of_codes_leaves_in_one_go(post):
+    """If codes were sent in small batches, the last person would wait for several turns of the timer."""
+    challenges = [post.issue(f"wang{n}@example.org", "mail") for n in range(45)]
+    post.send_due()
+    assert sorted(post.book.sent) == sorted(challenges)
+
+
+@pytest.mark.parametrize(
+    ("locale", "subject"),
+    [("zh-Hans", "验证码：123456"), ("zh-Hant", "驗證碼：123456"), ("en", "Your code: 123456")],
+)
+def test_a_code_arrives_by_mail_in_its_language(post, mail, locale, subject):
+    challenge = post.issue("wang@example.org", "mail", locale=locale)
+    post.send_due()
+    [message] = mail.received
+    assert message["Subject"] == subject
+    assert message["Message-ID"] == f"<{post.row(challenge).id}@hall.example>"
+    assert "http" not in text_of(message)
+
+
+def test_an_event_heard_twice_sends_once(post):
+    challenge = uuid.uuid4().hex
+    post.book.codes[challenge] = Code(WANG, "123456", "en", 5)
+    event = post.event(challenge, "sms")
+    post.hear(event)
+    post.hear(event)
+    post.send_due()
+    assert len(post.sms.messages()) == 1
+
+
+def test_neither_code_nor_address_is_in_a_row(post):
+    challenge = post.issue(WANG)
+    post.send_due()
+    assert not [value for value in post.row(challenge) if "123456" in str(value) or WANG in str(value)]
+
+
+def test_a_code_that_is_wanted_no_more_is_not_sent(post):
+    challenge = post.issue(WANG)
+    del post.book.codes[challenge]
+    post.send_due()
+    assert (post.row(challenge).status, post.row(challenge).last_error) == ("failed", "expired")
+    assert post.sms.messages() == []
+
+
+def test_a_number_that_is_none_is_given_up_and_the_next_is_sent(post):
+    wrong, right = post.issue("+86123"), post.issue(WANG)
+    post.send_due()
+    assert post.row(wrong).last_error == "refused InvalidParameterValue.IncorrectPhoneNumber"
+    assert (post.row(wrong).status, post.row(right).status) == ("failed", "sent")
+
+
+def test_a_number_abroad_has_its_own_template_and_holds_up_nobody(post):
+    there, here = post.issue("+85261234567"), post.issue(WANG)
+    post.send_due()
+    assert {message["to"] for message in post.sms.messages()} == {"+85261234567", WANG}
+    assert (post.row(there).status, post.row(here).status) == ("sent", "sent")
+
+
+@pytest.mark.parametrize(
+    ("templates", "becomes"),
+    [
+        ("", ("failed", "refused NotConfigured")),
+        ("en=1000003", ("pending", "text UnsupportedOperation.ChineseMainlandTemplateToGlobalPhone")),
+        ("en=2999999", ("pending", "text FailedOperation.TemplateUnapprovedOrNotExist")),
+    ],
+)
+def test_what_is_wrong_with_templates_abroad_is_that_numbers_alone(post, templates, becomes):
+    post.replica = post.another_replica(sms_abroad_templates=templates)
+    there, here = post.issue("+85261234567"), post.issue(WANG)
+    post.send_due()
+    assert (post.row(there).status, post.row(there).last_error) == becomes
+    assert post.row(here).status == "sent"
+
+
+def test_a_number_too_soon_comes_again(post):
+    both = post.issue(WANG), post.issue(WANG, code="654321")
+    post.send_due()
+    # both are sent at the same time, and the provider accepts only the first
+    [second] = [challenge for challenge in both if post.row(challenge).status != "sent"]
+    assert (post.row(second).status, post.row(second).attempts) == ("pending", 1)
+    assert post.row(second).last_error == "deferred LimitExceeded.PhoneNumberThirtySecondLimit"
+    post.sms.seconds += 30
+    post.make_due()
+    post.send_due()
+    assert post.row(second).status == "sent"
+    assert {message["parameters"][0] for message in post.sms.messages()} == {"123456", "654321"}
+
+
+def test_a_code_goes_before_other_messages_to_its_phone_whichever_replica_has_them(post):
+    directory = Directory()
+    contents = {NEWS: News(directory, "https://hall.example"), "code": Codes(post.book, "https://hall.example")}
+    replica = post.sender({"sms": [post.sms.client(sms_news_templates=NEWS_TEMPLATES)]}, contents)
+
+    def tell(phone):
+        directory.phone = phone
+        with post.database.transaction() as session:
+            choose_sms(session, "wang")
+            notice = store.Notice(str(uuid.uuid4()), "case.accepted", "wang", datetime.now(UTC), uuid.uuid4().hex, "i")
+            store.tell(session, notice, ["mail"])
+        post.send(replica)
+
+    def sent():
+        return [(message["to"], "123456" in message["text"]) for message in post.sms.messages()]
+
+    tell(WANG)
+    post.issue(WANG)
+    post.send_due()
+    # the phone may get a message again, and the code's next attempt is not due yet
+    post.sms.seconds += 30
+    tell(WANG)
+    tell("+8613800000002")
+    assert sorted(sent()) == [(WANG, False), ("+8613800000002", False)]
+    directory.phone = WANG
+    post.make_due()
+    post.send(replica)
+    assert (WANG, True) in sent()
+    post.sms.seconds += 30
+    post.make_due()
+    post.send(replica)
+    assert sent().count((WANG, False)) == 2
+
+
+def test_a_number_with_its_day_full_is_given_up(post):
+    post.sms.restart(a_day=0)
+    challenge = post.issue(WANG)
+    post.send_due()
+    assert post.row(challenge).last_error == "refused LimitExceeded.PhoneNumberDailyLimit"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("changes", "limits", "reason"),
+    [
+        ({}, {"a_second": 0}, "away RequestLimitExceeded"),
+        ({"sms_secret_key": SecretStr("wrong")}, {}, "away AuthFailure.SignatureFailure"),
+        ({"sms_secret_id": "wrong"}, {}, "away AuthFailure.SecretIdNotFound"),
+        ({"sms_app_id": "1"}, {}, "away UnauthorizedOperation.SmsSdkAppIdVerifyFail"),
+        ({"sms_sign_name": "1"}, {}, "away FailedOperation.SignatureIncorrectOrUnapproved"),
+        ({"sms_templates": "en=7"}, {}, "text FailedOperation.TemplateUnapprovedOrNotExist"),
+        ({"sms_templates": "en=1000006"}, {}, "text FailedOperation.TemplateParamSetNotMatchApprovedTemplate"),
+    ],
+)
+def test_what_is_no_number_s_fault_waits_and_holds_mails_up_in_nothing(post, mail, changes, limits, reason):
+    post.sms.restart(**limits)
+    waiting = post.another_replica(**changes)
+    first, second = post.issue(WANG), post.issue("+8613800000002")
+    by_mail = post.issue("wang@example.org", "mail")
+    post.send(waiting)
+    rows = [post.row(first), post.row(second)]
+    assert [row.status for row in rows] == ["pending", "pending"]
+    assert reason in {row.last_error for row in rows}
+    assert post.row(by_mail).status == "sent"
+    post.sms.restart()
+    post.make_due()
+    post.send_due()
+    assert len(post.sms.messages()) == 2
+
+
+def test_a_clock_that_is_wrong_is_refused_as_the_provider_does(post):
+    post.sms.restart()
+    post.sms.provider._now = lambda: post.sms.seconds + 301
+    challenge = post.issue(WANG)
+    post.send_due()
+    assert post.row(challenge).last_error == "away AuthFailure.SignatureExpire"
+
+
+def test_an_api_that_is_away_loses_nothing(post):
+    challenge = post.issue(WANG)
+    post.book.is_down = True
+    post.send_due()
+    assert (post.row(challenge).status, post.row(challenge).attempts) == ("pending", 0)
+    post.book.is_down = False
+    post.end_rests()
+    post.send_due()
+    assert post.row(challenge).status == "sent"
+
+
+def test_a_provider_that_is_away_loses_nothing(post):
+    challenge = post.issue(WANG)
+    with socket.socket() as silent:
+        # a port that belongs to the test, at which nothing listens
+        silent.bind(("127.0.0.1", 0))
+        post.send(post.another_replica(sms_url=f"http://127.0.0.1:{silent.getsockname()[1]}"))
+    assert post.row(challenge).last_error.startswith("away Connect")
+    post.make_due()
+    post.send_due()
+    assert post.row(challenge).status == "sent"
+
+
+def test_without_a_provider_a_code_by_sms_fails_and_says_why(post):
+    challenge = post.issue(WANG)
+    post.send(post.sender({"sms": []}, {"code": Codes(post.book, "https://hall.example")}))
+    assert post.row(challenge).last_error == "refused NotConfigured"
+
+
+# Notices about the security of an account
+
+
+class NoticeApi:
+    """Takes the place of the API from which the sender gets notices about the security of accounts. `way` is the kind
+    of address to which they are sent."""
+
+    def __init__(self, way: str) -> None:
+        self.answer: dict[str, Any] = {}
+        self.book = NoticeClient(cast(Any, self), way)
+
+    def post(self, path: str, content: dict[str, Any]) -> httpx2.Response:
+        found = {name: self.answer[name] for name in content["notices"] if name in self.answer}
+        return httpx2.Response(200, json=found, request=httpx2.Request("POST", "http://api"))
+
+
+@pytest.mark.parametrize(("language", "expected"), [("zh-Hant", "zh-Hant"), ("-", "en")])
+def test_messages_are_in_the_language_in_which_the_account_was_recovered(post, language, expected):
+    owner = str(uuid.uuid4())
+    event = SecurityChanged(owner, security.PASSWORD_RECOVERED, uuid.uuid4().hex, language=language)
+    with post.database.transaction() as session:
+        commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
+        commands.tell_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
+        assert choices.get(session, owner, "Asia/Shanghai")["locale"] == expected
+
+
+def test_a_notice_reaches_inbox_mail_and_phone_and_the_address_of_before(post, mail):
+    alert, owner = uuid.uuid4().hex, str(uuid.uuid4())
+    told = {"change": "totp-added", "code": "abcd-efgh-jkmn", "locale": "en", "name": "Li"}
+    addresses = {"mail": "new@example.org", "mail-former": "old@example.org", "sms": WANG}
+    event = SecurityChanged(owner, "totp-added", alert, "mail mail-former sms")
+    envelope = Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event)
+    for _ in range(2):
+        with post.database.transaction() as session:
+            commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
+            commands.tell_owner(session, envelope)
+    sources = {"mail": NoticeApi("mail"), "sms": NoticeApi("sms")}
+    for source in sources.values():
+        source.answer[alert] = told | {"addresses": addresses}
+    books = {way: source.book for way, source in sources.items()}
+    contents = {"notice": Notices(books, "https://hall.example")}
+    post.send(post.sender({"mail": [mail.provider()], "sms": [post.sms.client()]}, contents))
+    sent = {str(each["To"]): text_of(each) for each in mail.received}
+    assert set(sent) >= {"new@example.org", "old@example.org"}
+    assert "https://hall.example/not-me/abcd-efgh-jkmn" in sent["old@example.org"]
+    assert [(each["to"], each["parameters"]) for each in post.sms.messages()] == [(WANG, ["abcd", "efgh", "jkmn"])]
+    with post.database.transaction() as session:
+        (message,) = store.list_messages(session, owner, None, 10)
+        left = select(store.deliveries.c.status).where(store.deliveries.c.event_id == envelope.id)
+        assert [row.status for row in session.execute(left)] == ["sent"] * 3
+    assert (message.change, message.notice) == ("totp-added", alert), "security notices ignore what people prefer"

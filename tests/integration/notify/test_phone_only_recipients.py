@@ -1,0 +1,90 @@
+"""Somebody who has only a phone learns that their application needs a correction: from the event to the provider of a
+local run."""
+
+from __future__ import annotations
+
+import asyncio
+import uuid
+from collections.abc import Iterator
+from datetime import UTC, date, datetime
+from pathlib import Path
+
+import pytest
+
+from chassis.db.database import Database
+from onehall.local.fakes import sms_provider
+from services.notify import store
+from services.notify.deliveries import NEWS
+from services.notify.domain import NEWS_CHANNELS
+from services.notify.rendering import Standing
+from services.notify.sender.claims import Claim
+from services.notify.sender.content_lookup import News
+from tests.support.fakes.mail_delivery import Directory, MailServer, Office
+from tests.support.fakes.sms_provider import Sms
+
+TEMPLATES = ("sms_news_templates", "sms_answer_templates", "sms_abroad_news_templates", "sms_abroad_answer_templates")
+LOCAL = {name: sms_provider.SETTINGS[f"ONEHALL_{name.upper()}"] for name in TEMPLATES}
+"""The providers' templates for text messages that a local run uses if nothing is set."""
+
+
+class Post(Office):
+    def __init__(self, database: Database, sms: Sms, mail: MailServer) -> None:
+        super().__init__(database)
+        self.sms = sms
+        self.directory = Directory()
+        self.replica = self.sender(
+            {"mail": [mail.provider()], "sms": [sms.client(**LOCAL)]},
+            {NEWS: News(self.directory, "https://hall.example")},
+            fallbacks=("mail", "sms"),
+        )
+
+    def tell(self, phone: str, event: str, standing: Standing) -> list[str]:
+        """Send a message about a case to somebody who has no email address. Return the text messages that have
+        arrived."""
+        self.directory.phone, self.directory.standing = phone, {"N-1": standing}
+        notice = store.Notice(str(uuid.uuid4()), event, "nobody", datetime.now(UTC), "N-1", "elderly-card")
+        with self.database.transaction() as session:
+            store.tell(session, notice, NEWS_CHANNELS)
+        self.send(self.replica)
+        return [message["text"] for message in self.sms.messages()]
+
+
+@pytest.fixture
+def post(notify_database: Database, tmp_path: Path) -> Iterator[Post]:
+    mail, sms = MailServer(), Sms(tmp_path / "sms")
+    mail.start()
+    post = Post(notify_database, sms, mail)
+    yield post
+    post.close()
+    mail.stop()
+    sms.server.shutdown()
+    sms.server.server_close()
+
+
+@pytest.mark.parametrize("phone", ["+8613800000001", "+85261234567"])
+def test_an_application_that_came_back_says_by_when_and_not_which(post: Post, phone: str) -> None:
+    asked = Standing("correction_requested", answer_by=date(2027, 1, 6))
+    [said] = post.tell(phone, "case.correction-requested", asked)
+    assert "您的申請需要補充材料，請在1月6日前補交" in said
+    assert "優待證" not in said
+    assert "N-1" not in said
+
+
+def test_other_news_leads_to_where_it_is_read(post: Post) -> None:
+    [said] = post.tell("+8613800000001", "case.approved", Standing("closed"))
+    assert said == "【一网通办】您辦理的事項有新的進展，請登入本站查看。"
+
+
+def test_news_about_an_account_is_not_texted_as_news_of_an_application(post: Post) -> None:
+    assert post.tell("+8613800000001", "account.details-claimed", Standing("")) == []
+    assert {row.last_error for row in post.rows().values()} == {"no-address"}, "this is no failure"
+
+
+def test_a_text_to_the_phone_of_a_case_links_to_a_page_that_needs_no_sign_in() -> None:
+    directory = Directory()
+    directory.standing = {"N-1": Standing("accepted", phone="+8613800000123", progress_link="secret")}
+    now = datetime.now(UTC)
+    claim = Claim("id", "case.accepted", "nobody", "sms", "N-1", "elderly-card", 1, now, now, None)
+    message = asyncio.run(News(directory, "https://hall.example").find(claim))
+    assert message.address == "+8613800000123"
+    assert message.text.body.endswith("https://hall.example/progress#secret")

@@ -1,0 +1,546 @@
+"""Messages that wait are sent to a real SMTP server, with PostgreSQL."""
+
+from __future__ import annotations
+
+import asyncio
+import uuid
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from typing import Any, cast
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db.database import Database, Session
+from contracts.errors import ServiceUnavailable
+from services.notify import store
+from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused, Unanswered
+from services.notify.deliveries import NEWS
+from services.notify.domain import MAIL
+from services.notify.preferences import commands as choices
+from services.notify.rendering import Standing
+from services.notify.sender import store as deliveries
+from services.notify.sender.claims import Outcome
+from services.notify.sender.content_lookup import News
+from services.notify.sender.provider_failover import MOST_INTERRUPTED
+from services.notify.sender.worker import MOST_EACH, DeliverySender
+from tests.support.fakes.mail_delivery import Directory, MailServer, Office, text_of
+from tests.support.fakes.otp_sender import CodeOffice
+
+
+class Post(Office):
+    """Sends mails in these tests to a mail server. All tables are empty at the beginning."""
+
+    def __init__(self, database: Database, server: MailServer) -> None:
+        super().__init__(database)
+        self.directory = Directory()
+        self.server = server
+        self.replica = self.another_replica()
+
+    def another_replica(self, database: Database | None = None, **settings: Any) -> DeliverySender:
+        contents = {NEWS: News(self.directory, "https://hall.example")}
+        return self.sender({"mail": [self.server.provider(**settings)]}, contents, database)
+
+    def send_due(self) -> None:
+        self.send(self.replica)
+
+    def add(self, *recipients: str, number: str | None = None, event: str = "case.accepted") -> None:
+        for recipient in recipients:
+            about = (number or str(uuid.uuid4()), "elderly-card")
+            notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
+            with self.database.transaction() as session:
+                store.tell(session, notice, [MAIL])
+
+
+@pytest.fixture
+def server() -> Iterator[MailServer]:
+    server = MailServer()
+    server.start()
+    yield server
+    server.stop()
+
+
+@pytest.fixture
+def post(notify_database: Database, server: MailServer) -> Iterator[Post]:
+    post = Post(notify_database, server)
+    yield post
+    post.close()
+
+
+def test_a_mail_is_sent_once(post, server):
+    post.add("wang", number="N-1")
+    post.send_due()
+    post.send_due()
+    [message] = server.received
+    row = post.row("wang")
+    assert message["To"] == "wang@example.org"
+    assert message["Subject"] == "您的申請材料齊全，已開始辦理：敬老優待證"
+    assert message["Message-ID"] == f"<{row.id}@hall.example>"
+    assert text_of(message).startswith("Wang，您好：")
+    assert "https://hall.example/cases/N-1" in text_of(message)
+    assert (row.status, row.attempts, row.locked_until, row.last_error, row.provider) == ("sent", 1, None, None, "mail")
+    assert row.sent_at is not None
+
+
+def test_the_preferred_language_wins_over_the_account_s(post, server):
+    with post.database.transaction() as session:
+        choices.save(session, "wang", {"locale": "en", "channels": ["mail"]}, "Asia/Shanghai")
+    post.add("wang", number="N-1")
+    post.send_due()
+    assert server.received[0]["Subject"] == "Work on your application has begun: Elderly concession card"
+
+
+@pytest.mark.slow
+def test_many_mails_ask_once_and_share_the_connections(post, server):
+    post.add(*(f"r{number}" for number in range(MOST_EACH + 5)))
+    post.send_due()
+    assert len(server.received) == MOST_EACH + 5
+    assert [len(question) for question in post.directory.questions] == [MOST_EACH, 5]
+    assert server.connections == 1
+
+
+def test_one_recipient_s_trouble_is_not_the_others(post, server):
+    server.answers = {"wrong": "550 no such user", "busy": "451 later", "quick": "550 Ip frequency limited"}
+    post.add("wrong", "nobody", "gone", "busy", "quick", "wang")
+    post.send_due()
+    assert server.recipients() == ["wang"]
+    rows = post.rows()
+    assert {recipient: (row.status, row.last_error) for recipient, row in rows.items()} == {
+        "wrong": ("failed", "refused 550"),
+        "nobody": ("failed", "no-address"),
+        "gone": ("failed", "no-address"),
+        "busy": ("pending", "deferred 451"),
+        "quick": ("pending", "deferred 550"),
+        "wang": ("sent", None),
+    }
+    assert (rows["busy"].next_attempt_at - datetime.now(UTC)).total_seconds() == pytest.approx(5, abs=4)
+
+
+def test_waits_grow_and_end_within_a_day(post, server):
+    server.answers = {"busy": "451 later"}
+    post.add("busy")
+    pauses, waits = News.patience.pauses, []
+    for _ in pauses:
+        post.make_due()
+        post.send_due()
+        waits.append((post.row("busy").next_attempt_at - datetime.now(UTC)).total_seconds())
+    assert waits == pytest.approx(pauses, abs=4)
+    assert sum(waits) < 86_400
+    post.make_due()
+    post.send_due()
+    row = post.row("busy")
+    assert (row.status, row.attempts) == ("failed", len(pauses) + 1)
+
+
+def test_a_mail_that_is_tried_again_keeps_its_id(post, server):
+    server.answers = {"wang": "451 later"}
+    post.add("wang")
+    post.send_due()
+    server.answers = {}
+    post.make_due()
+    post.send_due()
+    assert [message["Message-ID"] for message in server.received] == [f"<{post.row('wang').id}@hall.example>"]
+
+
+def test_a_person_reads_of_a_case_in_order(post, server):
+    """The next mail about a case waits until the one before it is sent or given up. Mails about other cases, or to
+    other people, do not wait."""
+    server.answers = {"wang": "451 later"}
+    for event in ("case.submitted", "case.accepted", "case.approved"):
+        post.add("wang", number="N-1", event=event)
+    post.add("li", number="N-1")
+    post.send_due()
+    server.answers = {}
+    post.add("wang", number="N-2")
+    post.send_due()
+    assert server.recipients() == ["li", "wang"]
+    post.make_due()
+    post.send_due()
+    subjects = [str(message["Subject"]) for message in server.received[2:]]
+    assert [subject.partition("：")[0] for subject in subjects] == [
+        "已收到您的申請",
+        "您的申請材料齊全，已開始辦理",
+        "您的申請批准了",
+    ]
+
+
+def test_a_request_that_was_answered_meanwhile_is_not_sent(post, server):
+    post.directory.standing = {"N-1": Standing("accepted"), "N-2": Standing("correction_requested")}
+    post.add("wang", number="N-1", event="case.correction-requested")
+    post.add("wang", number="N-1", event="case.corrected")
+    post.add("li", number="N-2", event="case.correction-requested")
+    post.send_due()
+    assert sorted(server.recipients()) == ["li", "wang"]
+    with post.database.transaction() as session:
+        said = session.execute(text("SELECT last_error FROM deliveries WHERE status = 'failed'")).scalars().all()
+    assert said == ["expired"]
+
+
+def test_a_mail_that_breaks_the_connection_waits_and_the_others_do_not(post, server):
+    server.answers = {"poison": "disconnect"}
+    post.add("a", "poison", "b", "c")
+    post.send_due()
+    assert (post.row("poison").attempts, post.row("poison").status) == (1, "pending")
+    assert post.row("poison").last_error.startswith("interrupted ")
+    assert sorted(server.recipients()) == ["a", "b", "c"]
+
+
+def test_a_fault_of_ours_in_one_mail_keeps_none_back(post, server):
+    post.add("a", "b")
+    post.run("UPDATE deliveries SET event = 'case.unheard-of' WHERE recipient = 'a'")
+    post.send_due()
+    assert server.recipients() == ["b"]
+    assert post.row("a").last_error == "fault KeyError"
+
+
+def test_an_outage_of_the_mail_server_costs_no_attempt(post, server):
+    post.add("a", "b")
+    server.stop()
+    for _ in range(20):
+        post.send_due()
+        post.end_rests()
+    rows = post.rows()
+    assert {(row.status, row.attempts, row.locked_until) for row in rows.values()} == {("pending", 0, None)}
+    server.start()
+    post.send_due()
+    assert sorted(server.recipients()) == ["a", "b"]
+
+
+def test_replicas_share_what_they_know_of_an_outage(post, server):
+    """After a rest, a single message tries the server again, and not one from each replica at every turn."""
+    post.add(*(f"r{number}" for number in range(20)))
+    server.stop()
+    post.send_due()
+    with post.database.transaction() as session:
+        assert session.execute(text("SELECT rests_until > now() FROM providers WHERE name = 'mail'")).scalar()
+    server.start()
+    post.send(post.another_replica())
+    assert server.received == []
+    post.end_rests()
+    post.send_due()
+    assert len(server.received) == 20
+    with post.database.transaction() as session:
+        assert session.execute(text("SELECT failures FROM providers WHERE name = 'mail'")).scalar() == 0
+
+
+def test_an_outage_of_the_directory_costs_no_attempt_and_pauses(post, server):
+    post.add("a")
+    post.directory.is_down = True
+    post.send_due()
+    post.directory.is_down = False
+    post.send_due()
+    assert server.received == []
+    post.end_rests()
+    post.send_due()
+    assert server.recipients() == ["a"]
+    assert post.row("a").attempts == 1
+
+
+def test_an_outage_of_the_directory_is_forgotten_when_it_is_over(post, server):
+    """If the outage were remembered, the next one would begin with the longest rest, and a code would have to wait for
+    it."""
+    post.add("a")
+    post.directory.is_down = True
+    post.send_due()
+    post.directory.is_down = False
+    post.end_rests()
+    post.send_due()
+    assert server.recipients() == ["a"]
+    with post.database.transaction() as session:
+        assert session.execute(text("SELECT failures FROM providers WHERE name = 'api'")).scalar() == 0
+
+
+def test_our_own_address_refused_is_no_fault_of_the_recipient(post, server):
+    async def handle_mail(*_: Any) -> str:
+        return "550 not from here"
+
+    server.handle_MAIL = handle_mail
+    post.add("a", "b")
+    post.send_due()
+    assert {(row.status, row.attempts) for row in post.rows().values()} == {("pending", 0)}
+
+
+@pytest.mark.slow
+def test_two_replicas_send_nothing_twice(post, server):
+    recipients = [f"r{number}" for number in range(3 * MOST_EACH)]
+    post.add(*recipients)
+    post.send(post.replica, post.another_replica(connections=3))
+    assert sorted(server.recipients()) == sorted(recipients)
+
+
+def test_no_minute_has_more_mails_than_the_server_takes(post, server):
+    post.add(*(f"r{number}" for number in range(60)))
+    slow = [post.another_replica(a_minute=50) for _ in range(2)]
+    post.send(*slow)
+    first = len(server.received)
+    assert 1 <= first <= 5
+    for seconds in range(45):
+        post.run("UPDATE providers SET spent_at = spent_at - interval '1 second'")
+        post.send(slow[seconds % 2])
+    assert 35 <= len(server.received) <= 50
+
+
+def test_what_a_dead_replica_took_is_sent_when_its_lease_is_over(post, server):
+    post.add("a")
+    with post.database.transaction() as session:
+        deliveries.claim(session, {"mail": 10}, 60)
+    post.send_due()
+    assert server.received == []
+    post.pass_minutes(1)
+    post.send_due()
+    post.pass_minutes(1)
+    post.send_due()
+    assert server.recipients() == ["a"]
+
+
+def test_a_replica_whose_lease_ran_out_says_only_that_it_sent(post):
+    post.add("late", "sent")
+    with post.database.transaction() as session:
+        stale = {claim.recipient: claim for claim in deliveries.claim(session, {"mail": 10}, 60)}
+    post.run("UPDATE deliveries SET locked_until = now() + interval '2 minutes', attempts = 2")
+    with post.database.transaction() as session:
+        deliveries.settle(session, [(stale["late"], Outcome("pending")), (stale["sent"], Outcome("sent"))])
+    rows = post.rows()
+    assert (rows["late"].attempts, rows["late"].locked_until is None) == (2, False)
+    assert rows["sent"].status == "sent"
+
+
+class InterruptedDatabase:
+    """A database that does not answer at its second transaction. In the first one, the sender has claimed messages. In
+    the second one, it would save that they were sent."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+        self._transactions = 0
+
+    def transaction(self) -> Any:
+        self._transactions += 1
+        if self._transactions == 2:
+            raise ServiceUnavailable("database")
+        return self._database.transaction()
+
+
+def test_what_was_sent_is_marked_when_the_database_is_back(post, server):
+    post.add("a", "b")
+    sender = post.another_replica(cast(Database, InterruptedDatabase(post.database)))
+    with pytest.raises(ServiceUnavailable):
+        post.send(sender)
+    assert {row.status for row in post.rows().values()} == {"pending"}
+    post.send(sender)
+    assert {row.status for row in post.rows().values()} == {"sent"}
+    assert sorted(server.recipients()) == ["a", "b"]
+
+
+class RestartingDatabase:
+    """A database that shuts down just before its first commit."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+        self._is_first = True
+
+    @contextmanager
+    def transaction(self) -> Iterator[Session]:
+        is_first, self._is_first = self._is_first, False
+        with self._database.transaction() as session:
+            yield session
+            if is_first:
+                raise ServiceUnavailable("database")
+
+
+def test_a_sender_begins_anew_if_the_database_restarts_while_it_starts(post, server):
+    post.add("a")
+    sender = post.another_replica(cast(Database, RestartingDatabase(post.database)))
+    with pytest.raises(ServiceUnavailable):
+        post.send(sender)
+    post.send(sender)
+    assert server.recipients() == ["a"]
+
+
+def test_pending_deliveries_are_measured(post):
+    post.add("a", "b")
+    post.run("UPDATE deliveries SET created_at = now() - interval '1 minute' WHERE recipient = 'a'")
+    with post.database.transaction() as session:
+        count, oldest_seconds = deliveries.count_pending(session)
+    assert count == 2
+    assert oldest_seconds == pytest.approx(60, abs=5)
+
+
+# Several providers and channels
+
+
+class Scripted:
+    """A provider that gives the answer that a test has set. It counts the messages that it gets."""
+
+    most = 10
+    a_minute = None
+    takes_news = True
+
+    def __init__(self, name: str, answer: NotSent | None = None) -> None:
+        self.name = name
+        self.answer = answer
+        self.taken: Counter[str] = Counter()
+        self.asked = 0
+
+    async def send(self, message: Message) -> str | None:
+        self.asked += 1
+        if self.answer is not None:
+            raise self.answer
+        self.taken[message.address] += 1
+        return f"{self.name}-{message.id}"
+
+    async def close(self) -> None:
+        pass
+
+
+class Dying(Scripted):
+    """A provider that accepts four messages. At the next one, the process of the sender dies, together with all
+    messages that it has claimed."""
+
+    def __init__(self, taken: Counter[str]) -> None:
+        super().__init__("mail")
+        self.taken = taken
+        self.is_dying = asyncio.Event()
+
+    async def send(self, message: Message) -> str | None:
+        if self.asked == 4:
+            self.is_dying.set()
+            await asyncio.Event().wait()
+        return await super().send(message)
+
+    async def live(self, sender: DeliverySender) -> None:
+        await sender._turn(MOST_EACH)
+        messages = asyncio.gather(*sender._under_way, return_exceptions=True)
+        dying = asyncio.create_task(self.is_dying.wait())
+        await asyncio.wait([messages, dying], return_when=asyncio.FIRST_COMPLETED)
+        for task in (dying, *sender._under_way):
+            task.cancel()
+        await messages
+
+
+def test_a_process_that_dies_again_and_again_sends_no_mail_each_time(post, server):
+    """Nobody has saved which messages the dead process has sent. Most of those that it had claimed were not sent."""
+    people = [f"r{number}" for number in range(50)]
+    contents, taken = {NEWS: News(post.directory, "https://hall.example")}, Counter()
+    post.add(*people)
+    for _ in range(21):
+        provider = Dying(taken)
+        post._runner.run(provider.live(post.sender({"mail": [provider]}, contents)))
+        post.pass_minutes(1)
+    assert max(taken.values()) <= 3
+    last = Scripted("mail")
+    last.taken = taken
+    sender = post.sender({"mail": [last]}, contents)
+    for _ in range(3):
+        post.pass_minutes(100)
+        post.send(sender)
+    assert {row.status for row in post.rows().values()} == {"sent"}
+    assert taken.keys() == {f"{name}@example.org" for name in people}
+
+
+def test_a_message_that_the_provider_has_got_and_not_answered_is_not_sent_at_once_again(post):
+    """The provider has sent the message, but answers too late for us. The pauses between attempts grow, and the third
+    attempt is the last one."""
+    silent = Scripted("silent", Unanswered("ReadTimeout"))
+    sender = post.sender({"mail": [silent]}, {NEWS: News(post.directory, "https://hall.example")})
+    post.add("wang")
+    asked = []
+    for _ in range(120):
+        post.send(sender)
+        asked.append(silent.asked)
+        post.pass_minutes(1)
+    assert [asked.index(copies) for copies in (1, 2, 3)] == [0, 1, 11]
+    assert (silent.asked, post.row("wang").status) == (3, "failed")
+
+
+def test_whoever_waits_for_a_code_gets_it_by_the_next_provider_though_the_first_may_have_sent_it(notify_database):
+    office = CodeOffice(notify_database)
+    try:
+        code, next_one = office.issue("+8613800000001"), Scripted("next")
+        office.send(office.by(Scripted("silent", Unanswered("ReadTimeout")), next_one))
+        assert office.outcome(code) == ("sent", None, "next")
+    finally:
+        office.close()
+
+
+@pytest.mark.parametrize(
+    ("answer", "row"),
+    [
+        (Away("outage"), ("sent", "second")),
+        (Refused("black-list"), ("sent", "second")),
+        (Deferred("too-soon", 9), ("pending", None)),
+        (Interrupted("reset"), ("pending", None)),
+    ],
+)
+def test_the_next_provider_takes_what_the_first_cannot_send(post, answer, row):
+    first, second = Scripted("first", answer), Scripted("second")
+    sender = post.sender({"mail": [first, second]}, {NEWS: News(post.directory, "https://hall.example")})
+    post.add("wang")
+    post.send(sender)
+    found = post.row("wang")
+    assert (found.status, found.provider) == row
+    assert found.reference == (f"second-{found.id}" if row[1] else None)
+
+
+def test_a_provider_that_was_away_is_tried_with_one_message(post):
+    first, second = Scripted("first", Away("outage")), Scripted("second")
+    sender = post.sender({"mail": [first, second]}, {NEWS: News(post.directory, "https://hall.example")})
+    post.add("a")
+    post.send(sender)
+    post.end_rests()
+    first.asked = 0
+    post.add(*(f"r{number}" for number in range(10)))
+    post.send(sender)
+    assert (first.asked, sum(second.taken.values())) == (1, 11)
+    first.answer = None
+    post.end_rests()
+    post.add("b")
+    post.send(sender)
+    assert first.taken == {"b@example.org": 1}
+
+
+def test_a_server_that_breaks_every_connection_counts_as_away(post):
+    broken = Scripted("broken", Interrupted("reset"))
+    sender = post.sender({"mail": [broken]}, {NEWS: News(post.directory, "https://hall.example")})
+    post.add(*(f"r{number}" for number in range(5 * broken.most)))
+    post.send(sender)
+    assert broken.asked <= MOST_INTERRUPTED + broken.most
+    assert {row.status for row in post.rows().values()} == {"pending"}
+
+
+def test_news_that_is_given_up_goes_by_the_next_channel_once(post):
+    mail, sms = Scripted("mail", Refused("550")), Scripted("sms-provider")
+    post.directory.phone = "+8613800000001"
+    contents = {NEWS: News(post.directory, "https://hall.example")}
+    sender = post.sender({"mail": [mail], "sms": [sms]}, contents, fallbacks=["mail", "sms"])
+    post.add("wang")
+    post.send(sender)
+    assert sms.taken == {"+8613800000001": 1}
+    with post.database.transaction() as session:
+        rows = session.execute(text("SELECT channel, status FROM deliveries ORDER BY channel")).all()
+    assert [tuple(row) for row in rows] == [("mail", "failed"), ("sms", "sent")]
+
+
+class Particular(Scripted):
+    """A provider that says for some addresses that it is away. It accepts the messages to all others."""
+
+    def __init__(self, *refused: str) -> None:
+        super().__init__("particular")
+        self.refused = refused
+
+    async def send(self, message: Message) -> str | None:
+        self.answer = Away("unheard-of") if message.address.partition("@")[0] in self.refused else None
+        return await super().send(message)
+
+
+def test_a_message_after_which_a_provider_seems_away_does_not_keep_all_others_back(post):
+    """Providers have undocumented error codes, and some of these are about one number only."""
+    provider = Particular("a", "b")
+    sender = post.sender({"mail": [provider]}, {NEWS: News(post.directory, "https://hall.example")})
+    post.add("a", "b", "c", "d")
+    for _ in range(6):
+        post.send(sender)
+        post.end_rests()
+    assert sorted(provider.taken) == ["c@example.org", "d@example.org"]
+    assert {post.row(name).attempts for name in ("a", "b")} == {0}

@@ -1,0 +1,225 @@
+"""The counts of opinions and rectifications equal a new count over a real PostgreSQL, whatever is changed or
+repeated."""
+
+import random
+import uuid
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import text
+
+from chassis.migrate import migrate
+from contracts.actors import Actor
+from contracts.envelope import Envelope
+from contracts.errors import CaseAlreadyRated
+from contracts.events import CaseClosed
+from services.rating.encounters import closed_cases
+from services.rating.encounters.commands import keep_encounter
+from services.rating.rating_record import Opinion
+from services.rating.statistics import counters
+from services.rating.statistics.counters import FACTS, SCORES
+from services.rating.tickets.domain import RECTIFICATION, Matter
+from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
+from tests.support.rating.transactions import rating_transaction
+from tests.support.servers.old_schemas import stored_before
+from tests.variants import long
+
+NOW = datetime(2026, 3, 31, 16, 30, tzinfo=UTC)
+"""The time of these tests. In China it is already April, while it is still March in UTC."""
+AT_ONCE = 5_000
+
+
+@pytest.fixture
+def department():
+    return f"department-{uuid.uuid4()}"
+
+
+@pytest.fixture
+def former_database(servers, monkeypatch, tmp_path):
+    """A database of `rating` from before the version that counts figures. `migrate("rating")` brings it up to date."""
+    yield from stored_before("0007", servers, monkeypatch, tmp_path)
+
+
+@pytest.fixture
+def counted(rating_database, department):
+    """A function that returns the sums of everything that is counted for the department. Sums of zero are left out.
+    With `columns`, there are separate sums for each of their values."""
+
+    def count_of(*columns):
+        pass_night(rating_database, NOW + NIGHT)
+        listed = "".join(f"{column}, " for column in columns)
+        sums = ", ".join(f"sum({fact}) AS {fact}" for fact in FACTS)
+        grouped = f" GROUP BY {', '.join(columns)}" if columns else ""
+        with rating_database.transaction() as session:
+            rows = session.execute(
+                text(f"SELECT {listed}{sums} FROM {COUNTED} WHERE department = :department{grouped}"),  # noqa: S608
+                {"department": department},
+            )
+            found = {tuple(row[: len(columns)]): _facts(row[len(columns) :]) for row in rows}
+        return found if columns else found[()]
+
+    return count_of
+
+
+def _facts(sums):
+    return {fact: int(count) for fact, count in zip(FACTS, sums, strict=True) if count}
+
+
+def opinion_of(department, score, **fields):
+    return replace(
+        Opinion(str(uuid.uuid4()), score, department, "511602", date(2026, 3, 1), "web", is_anonymous=False), **fields
+    )
+
+
+def case_of(department):
+    citizen = Actor(subject=str(uuid.uuid4()), client="web", channel="app")
+    case = {
+        "number": f"case-{uuid.uuid4()}",
+        "item": "elderly-card",
+        "department": department,
+        "region": "511602",
+        "kind": "public-service",
+        "applicant": citizen.subject,
+    }
+    return citizen, case
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("ratings", [10_000, long(100_000)])
+def test_counts_equal_a_recount_of_many_ratings_with_changes_and_repeated_deliveries(
+    rating_database, department, counted, ratings
+):
+    chance = random.Random(20260302)
+    months = [date(2026, month, 1) for month in range(1, 7)]
+    stored = {}
+    for begin in range(0, ratings, AT_ONCE):
+        changes = []
+        for number in range(begin, begin + AT_ONCE):
+            # one in ten changes an earlier opinion
+            which = chance.randrange(number) if number and chance.random() < 0.1 else number
+            before = stored.get(which)
+            stored[which] = opinion = Opinion(
+                id=str(which),
+                score=chance.choice((1, 2, 3, 4, 4, 5, 5, 5)),
+                department=department,
+                region="511602",
+                month=chance.choice(months),
+                channel=chance.choice(("hall", "web", "app", "kiosk")),
+                is_anonymous=chance.random() < 0.4,
+            )
+            changes += counters.changes_of(opinion, before)
+            if chance.random() < 0.05:
+                # the same opinion comes twice, and replaces itself
+                changes += counters.changes_of(opinion, opinion)
+        with rating_database.transaction() as session:
+            counters.count(session, changes)
+
+    recount = Counter((each.month, each.channel, SCORES[each.score - 1]) for each in stored.values())
+    found = counted("month", "channel")
+    assert {(*key, fact): count for key, facts in found.items() for fact, count in facts.items()} == recount
+    assert sum(recount.values()) == len(stored) > ratings * 0.8
+
+
+def test_those_who_count_at_the_same_time_lose_nothing(rating_database, department, counted):
+    def change_opinion(number):
+        before, opinion = opinion_of(department, 1 + number % 5), opinion_of(department, 5 - number % 5, channel="app")
+        for tell in ((before,), (opinion, before)):
+            with rating_database.transaction() as session:
+                counters.count_opinion(rating_transaction(session), *tell)
+
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(change_opinion, range(100)))
+    assert counted("channel")["app",] == dict.fromkeys(SCORES, 20)
+    assert counted("channel")["web",] == {}
+
+
+def test_a_case_and_its_rating_are_counted_once_however_often_they_come(rating_database, department, counted):
+    citizen, case = case_of(department)
+    closed = Envelope(
+        id="e", sequence=4, time=NOW, channel="web", actor="x", data=CaseClosed(**case, decision="approved")
+    )
+    for _ in range(2):
+        with rating_database.transaction() as session:
+            tx = rating_transaction(session, now=NOW)
+            closed_cases.invite_to_rate(tx, closed)
+            keep_encounter(tx, closed)
+    for score in (2, 5):
+        try:
+            with rating_database.transaction() as session:
+                tx = rating_transaction(session, citizen, NOW)
+                closed_cases.rate_case(tx, case | {"status": "closed"}, score, None)
+        except CaseAlreadyRated:
+            assert score == 5
+    found = counted("month", "item", "channel")
+    assert found[date(2026, 4, 1), "elderly-card", ""] == {"served": 1}
+    assert found[date(2026, 4, 1), "elderly-card", "app"].items() >= {"score_2": 1}.items()
+    assert "score_5" not in counted()
+
+
+def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_database, department, counted):
+    citizen, case = case_of(department)
+    with rating_database.transaction() as session:
+        closed_cases.rate_case(rating_transaction(session, citizen, NOW), case | {"status": "closed"}, 3, None)
+    later = {"number": case["number"], "item": case["item"], "encounter": 9, "month": date(2026, 5, 1), "hall": "north"}
+    with rating_database.transaction() as session:
+        before, opinion = (opinion_of(department, score, **later) for score in (3, 5))
+        counters.count_opinion(rating_transaction(session), opinion, before)
+    april = date(2026, 4, 1)
+    assert counted("month", "hall", "channel") == {(april, "", "app"): {"score_5": 1}}
+
+
+def test_what_a_process_of_the_former_version_writes_is_counted_too(rating_database, department, counted):
+    insert = """
+        INSERT INTO ratings (number, item, department, region, kind, applicant, {more}, sequence)
+        VALUES (:number, :item, :department, :region, :kind, :applicant, {values}, 1)
+    """
+    (_, invited), (_, rated) = case_of(department), case_of(department)
+    with rating_database.transaction() as session:
+        session.execute(text(insert.format(more="invited_at", values=":at")), invited | {"at": NOW})
+        score = "UPDATE ratings SET score = 1, channel = 'web', rated_at = :at, sequence = 2 WHERE number = :number"
+        session.execute(text(score), {"number": invited["number"], "at": NOW})
+        session.execute(
+            text(insert.format(more="score, channel, rated_at", values="5, 'app', :at")), rated | {"at": NOW}
+        )
+    assert counted("channel") == {("",): {"served": 2}, ("web",): {"score_1": 1}, ("app",): {"score_5": 1}}
+    assert {month for (month,) in counted("month")} == {date(2026, 4, 1)}
+
+
+def test_the_migration_counts_what_is_stored(former_database):
+    stored = """
+        INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, score, channel, rated_at,
+            sequence)
+        SELECT n, 'elderly-card', 'civil-affairs', '511602', 'licence', 'x', '2026-01-31 15:59Z',
+            CASE WHEN n % 3 = 0 THEN 1 + n % 5 END, CASE WHEN n % 3 = 0 THEN 'web' END,
+            CASE WHEN n % 3 = 0 THEN CAST('2026-01-31 16:00Z' AS timestamptz) END, 1
+        FROM generate_series(1, 300) AS n
+    """
+    with former_database.transaction() as session:
+        session.execute(text(stored))
+    migrate("rating")
+    with former_database.transaction() as session:
+        rows = session.execute(text(f"SELECT month, channel, {', '.join(FACTS)} FROM figures ORDER BY month"))  # noqa: S608
+        found = {tuple(row[:2]): _facts(row[2:]) for row in rows}
+    assert found == {
+        (date(2026, 1, 1), ""): {"served": 300},
+        (date(2026, 2, 1), "web"): dict.fromkeys(SCORES, 20),
+    }
+
+
+def test_steps_of_a_rectification_are_counted_where_it_began(rating_database, department, counted):
+    matter = Matter("m", RECTIFICATION, "speed", "open", "511602", NOW, NOW, department, hall="north", window="3",
+                    channel="hall", is_anonymous=True)  # fmt: skip
+    with rating_database.transaction() as session:
+        tx = rating_transaction(session)
+        for fact in ("opened", "answered", "unfounded", "settled"):
+            counters.count_step(tx, matter, fact)
+        counters.count_step(tx, matter, "unfounded", -1)
+        with pytest.raises(ValueError, match="score_5"):
+            counters.count_step(tx, matter, "score_5")
+    place = (date(2026, 4, 1), "north", "3", "hall")
+    assert counted("month", "hall", '"window"', "channel") == {
+        place: {"opened": 1, "answered": 1, "settled": 1},
+    }

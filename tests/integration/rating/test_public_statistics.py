@@ -1,0 +1,207 @@
+"""Public figures over a real PostgreSQL: what is hidden, what the first release counted, and which questions get no
+answer."""
+
+import random
+import uuid
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+from sqlalchemy import text
+
+from contracts.errors import InvalidInput
+from services.rating.rating_record import Opinion
+from services.rating.statistics import counters, queries, snapshots
+from services.rating.statistics.counters import SCORES
+from tests.support.rating.transactions import rating_transaction
+
+NOW = datetime(2026, 6, 30, 1, 30, tzinfo=UTC)
+JUNE, MAY = date(2026, 6, 1), date(2026, 5, 1)
+
+
+@pytest.fixture
+def department():
+    return f"department-{uuid.uuid4()}"
+
+
+@pytest.fixture
+def give(rating_database, department):
+    """A function that counts `count` ratings with the same score for the department."""
+
+    def count_opinions(count, score, **fields):
+        plain = Opinion("x", score, department, "511602", JUNE, "web", is_anonymous=False, item="card")
+        with rating_database.transaction() as session:
+            counters.count(session, counters.changes_of(replace(plain, **fields)) * count)
+
+    return count_opinions
+
+
+@pytest.fixture
+def print_edition(rating_database):
+    def make_edition(smallest=1, now=NOW):
+        with rating_database.transaction() as session:
+            snapshots.make_edition(rating_transaction(session, now=now, figures_smallest_count=smallest))
+
+    return make_edition
+
+
+@pytest.fixture
+def ask(rating_database, department):
+    def get_statistics(smallest=5, **asked):
+        with rating_database.transaction() as session:
+            tx = rating_transaction(session, now=NOW, figures_smallest_count=smallest)
+            return queries.get_statistics(tx, {"department": department} | asked)
+
+    return get_statistics
+
+
+def test_the_format_of_the_first_release_hides_the_same(give, ask, print_edition, department):
+    give(1, 2)
+    give(3, 5)
+    give(3, 5, is_anonymous=True)
+    print_edition()
+    card = {"item": "card", "department": department}
+    scores = {"1": 0, "2": 1, "3": 0, "4": 0, "5": 6}
+    exact = {"count": 7, "average": 4.57, "good_rate": 0.8571, "scores": scores}
+    assert ask(smallest=1)["items"] == [card | exact]
+    answer = ask()
+    hidden = {"count": 5, "average": None, "good_rate": None, "scores": dict.fromkeys("1234") | {"5": 5}}
+    assert answer["items"] == [card | hidden]
+    assert ask(smallest=10)["items"] == []
+    total = answer["figures"]["total"]
+    assert (total["rated"], total["bad"], total["good_rate"]) == (5, None, None)
+    assert total["scores"] == {"1": None, "2": None, "3": None, "4": None, "5": 5}
+    exact = ask(smallest=1)["figures"]["total"]
+    assert (exact["rated"], exact["bad"], exact["good_rate"], exact["bounds"]) == (7, 1, 0.86, {})
+
+
+def test_figures_are_of_a_month_or_of_twelve(give, ask, print_edition):
+    give(10, 5)
+    give(20, 4, month=MAY, region="511603", channel="app", hall="north", window="3")
+    give(40, 1, month=date(2025, 6, 1))
+    print_edition()
+    figures = ask()["figures"]
+    assert (figures["from"], figures["until"], figures["total"]["rated"]) == ("2025-07", "2026-06", 30)
+    assert [(row["month"], row["rated"]) for row in figures["months"]] == [("2026-05", 20), ("2026-06", 10)]
+    assert [(row["region"], row["rank"]) for row in figures["regions"]] == [("511603", 1), ("511602", 2)]
+    assert [(row["hall"], row["window"], row["rated"]) for row in figures["windows"]] == [("north", "3", 20)]
+    assert ask(month="2026-05")["figures"]["total"]["rated"] == 20
+    assert ask(month="2025-06")["figures"]["total"]["good_rate"] == 0.11
+    for chosen in ({"region": "511603"}, {"channel": "app"}, {"hall": "north"}, {"window": "3"}):
+        assert ask(**chosen)["figures"]["total"]["rated"] == 20, chosen
+    assert ask(item="other", channel="web")["figures"]["total"]["rated"] is None
+    # names of windows that only few people have typed are not shown to everybody
+    give(4, 1, hall="north", window="the rude one")
+    print_edition()
+    assert [row["window"] for row in ask()["figures"]["windows"]] == ["3"]
+
+
+def test_shares_of_what_followed(rating_database, department, ask, give, print_edition):
+    give(60, 1)
+    # visits to places without cases. Nobody knows how many visits there were
+    give(40, 5, item=None, place="desk")
+    place = counters.Place(JUNE, department, "511602", "card")
+    facts = {"opened": 60, "answered": 55, "unfounded": 20, "settled": 30, "in_time": 15}
+    facts |= {"satisfied": 20, "dissatisfied": 5, "silent": 5}
+    with rating_database.transaction() as session:
+        counters.publish(session, [(place, counters.SERVED, 300)])
+        counters.count(session, [(place, fact, count) for fact, count in facts.items()])
+    print_edition()
+    total = ask()["figures"]["total"]
+    assert {name: total[f"{name}_rate"] for name in ("response", "answered", "settled", "in_time", "satisfied")} == {
+        "response": 0.2,
+        "answered": 0.92,
+        "settled": 0.75,
+        "in_time": 0.5,
+        "satisfied": 0.8,
+    }
+
+
+@pytest.mark.bad_input("public figures of a month that does not exist, or of a department, region or month without any")
+@pytest.mark.parametrize(
+    ("asked", "rule"),
+    [
+        ({"month": "2026-13"}, "format"),
+        ({"month": "June"}, "format"),
+        ({"month": "2026-07"}, "monthWithFigures"),
+        ({"month": "2000-01"}, "monthWithFigures"),
+        ({"region": "999999"}, "hasFigures"),
+        ({"hall": "a\0"}, "characters"),
+        ({"region": "\ud800"}, "hasFigures"),
+    ],
+)
+def test_what_has_no_figures_is_refused_with_what_has_some(give, ask, print_edition, asked, rule):
+    give(1, 5)
+    print_edition()
+    with pytest.raises(InvalidInput) as refusal:
+        ask(**asked)
+    (fault,) = refusal.value.faults
+    assert (fault["pointer"], fault["rule"]) == (f"/{next(iter(asked))}", rule)
+    if rule == "hasFigures":
+        assert "511602" in fault["value"]
+
+
+def test_an_unknown_department_is_an_error_only_in_new_questions(give, ask):
+    give(1, 5)
+    assert ask(department="nobody") == {"items": [], "next": None, "figures": None}
+    with pytest.raises(InvalidInput):
+        ask(department="nobody", month="2026-06")
+
+
+def totals(answer):
+    """Return all rows of figures in an answer. Somebody who compares them with those of another answer could find out
+    who has rated."""
+    lists = ("months", "departments", "regions", "items", "halls", "windows", "channels")
+    rows = [row for name in lists for row in answer["figures"][name]]
+    return [answer["items"], answer["figures"]["total"], *rows]
+
+
+@pytest.mark.attack("what a few people have said is computed from public figures")
+def test_one_rating_changes_nothing_that_is_public(give, ask, print_edition):
+    """Even somebody who reads the figures just before and just after a rating learns nothing from the difference."""
+    give(10, 5)
+    print_edition(smallest=5)
+    before = totals(ask())
+    for count in range(1, 5):
+        give(1, 1, is_anonymous=count % 2 == 0)
+        assert totals(ask()) == before
+        print_edition(smallest=5)
+        assert totals(ask()) == before
+    give(1, 1)
+    assert totals(ask()) == before
+    print_edition(smallest=5)
+    assert ask()["items"][0]["scores"] == {"1": 5, "2": None, "3": None, "4": None, "5": 10}
+
+
+@pytest.mark.attack("what a few people have said is computed from public figures")
+def test_each_group_moves_by_as_many_as_hide_each_other(rating_database, department, print_edition):
+    """If a public row changes, it changes by at least as many ratings as hide each other, in whatever order opinions
+    are counted. In the end, no rating is missing."""
+    chance = random.Random(20260630)
+    fields = {"item": ("card", "permit", None), "hall": ("north", "south", None), "channel": ("web", "app", "hall")}
+    counts = text(
+        f"SELECT month, region, item, hall, channel, {' + '.join(SCORES)} FROM figures WHERE department IN (:own, '')"  # noqa: S608
+    )
+
+    def read():
+        with rating_database.transaction() as session:
+            return {tuple(row[:-1]): row[-1] for row in session.execute(counts, {"own": department})}
+
+    given, before = 0, read()
+    for day in range(1, 60):
+        changes = []
+        for _ in range(chance.randrange(4)):
+            chosen = {name: chance.choice(values) for name, values in fields.items()}
+            month = NOW.replace(month=7 + day // 31, day=1).date()
+            opinion = Opinion("x", chance.randint(1, 5), department, "511602", month, is_anonymous=True, **chosen)
+            changes += counters.changes_of(opinion)
+            given += 1
+        with rating_database.transaction() as session:
+            counters.count(session, changes)
+        print_edition(smallest=5, now=NOW + timedelta(days=day))
+        after = read()
+        moved = {after[key] - before.get(key, 0) for key in after}
+        assert moved <= {0, *range(5, 100)}
+        before = after
+    print_edition(smallest=5, now=NOW + timedelta(days=100))
+    assert given - sum(read().values()) < 5 * 3

@@ -1,0 +1,107 @@
+"""Starts today's platform with the data of a former release. Each folder beside this file has the databases, keys and
+files of one release, from `first` (0.1) on. They come from a local run with invented people."""
+
+from __future__ import annotations
+
+import lzma
+import shutil
+import subprocess
+from collections.abc import Collection, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from pathlib import Path
+
+import psycopg2
+
+from contracts.topology import SERVICES
+from onehall.local import database
+from onehall.local.platform import Platform
+from services.cases.catalogue.yaml_loader import shipped
+from tests.conftest import PORT, STATE
+from tests.support.factories.demo_users import People
+from tests.support.servers.command_line import run_command
+from tests.support.servers.platforms import fresh
+
+PORTS = {"first": PORT + 100, "second": PORT + 104, "third": PORT + 108, "fourth": PORT + 112}
+"""The first port of the platform for each release. They differ, because the platforms may run at the same time."""
+
+
+CHANGED, CLOSED, OWN = "sole-trader", "medical-reimbursement", "dog-licence"
+OWN_REGION = "510104"
+_CITY = f"""
+    WITH standing AS (
+        SELECT code, version, content FROM published_items JOIN item_versions USING (code, version)
+    ), city (code, version, content) AS (
+        SELECT code, version + 1, content || '{{"region": "{OWN_REGION}"}}' FROM standing WHERE code = '{CHANGED}'
+        UNION ALL
+        SELECT code, version + 1, content - '{{form,layout,example}}'::text[] || '{{"online": false}}'
+        FROM standing WHERE code = '{CLOSED}'
+        UNION ALL
+        SELECT '{OWN}', 1, content - 'official_code' || jsonb_build_object(
+            'code', '{OWN}', 'result', content -> 'result' || '{{"code": "{OWN}"}}'
+        ) FROM standing WHERE code = '{CLOSED}'
+    ), added AS (
+        INSERT INTO item_versions (code, version, origin, content, digest, published_at)
+        SELECT code, version, 'file', content || jsonb_build_object('version', version), sha256('a city'), now()
+        FROM city RETURNING code, version
+    )
+    INSERT INTO published_items (code, version) SELECT code, version FROM added
+    ON CONFLICT (code) DO UPDATE SET version = excluded.version
+"""  # noqa: S608 - the names are our own
+"""Publishes service items as a city does: it has changed the region of a shipped one, has closed another, and has one
+that no release knows."""
+
+
+@contextmanager
+def upgraded(release: str, since_then: Mapping[str, str], only: Collection[str] = ()) -> Iterator[Platform]:
+    """Start a platform with the data of this release, and upgrade it. `since_then` has an SQL statement for some of the
+    databases, which is run first. `only` names the processes to start, if the tests do not need all."""
+    stored = Path(__file__).parent / release
+    with fresh(STATE / f"test-upgrade-{release}", PORTS[release], poll_scale=0.2) as platform:
+        platform.state.create()
+        platform.state.write_private(platform.state.secrets, (stored / "keys.json").read_text())
+        shutil.copytree(stored / "files", platform.state.files, dirs_exist_ok=True)
+        platform.up_servers()
+        for service in SERVICES:
+            url = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
+            restore(url, stored / f"{service}.sql.xz")
+            statements = [since_then[service]] if service in since_then else []
+            statements += [_CITY] if service == "cases" else []
+            with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
+                for statement in statements:
+                    cursor.execute(statement)
+        if only:
+            platform.migrate()
+            run_command(platform.environment, "demo", "seed")
+            with ThreadPoolExecutor(len(only)) as pool:
+                list(pool.map(platform.start, only))
+        else:
+            platform.up()
+        yield platform
+
+
+def require_own_services(people: People, platform: Platform) -> None:
+    """Check that the upgrade has left the city's own service items as they were, and has renewed all others."""
+    published = (
+        "SELECT code, version, digest = sha256('a city') FROM published_items JOIN item_versions USING (code, version)"
+    )
+    url = platform.environment["ONEHALL_CASES_DATABASE_URL"]
+    with closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
+        cursor.execute(published)
+        found = {code: (version, is_own) for code, version, is_own in cursor.fetchall()}
+    assert {code for code, (_, is_own) in found.items() if is_own} == {CHANGED, CLOSED, OWN}
+    newest = {item.code: item.version for item in shipped().all()}
+    assert {code: version for code, (version, is_own) in found.items() if not is_own} == {
+        code: version for code, version in newest.items() if code not in (CHANGED, CLOSED)
+    }
+    citizen = people.sign_in("citizen")
+    items = {code: citizen.get(f"/api/v1/items/{code}").raise_for_status().json() for code in (CHANGED, CLOSED, OWN)}
+    assert items[CHANGED]["region"] == OWN_REGION
+    assert [items[code]["online"] for code in (CHANGED, CLOSED, OWN)] == [True, False, True]
+
+
+def restore(url: str, dump: Path) -> None:
+    psql = [database.binary("psql"), "--quiet", "--no-psqlrc", "--set=ON_ERROR_STOP=1", url]
+    # PostgreSQL before version 17 does not know this setting, and the statement only sets the default
+    statements = lzma.decompress(dump.read_bytes()).replace(b"SET transaction_timeout = 0;\n", b"")
+    subprocess.run(psql, input=statements, stdout=subprocess.DEVNULL, check=True)

@@ -1,0 +1,131 @@
+"""Takes the pictures of `docs/pictures` anew, on a platform of its own: `.venv/bin/python -m tests.screenshots`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from io import BytesIO
+from pathlib import Path
+
+from PIL import Image, ImageDraw, ImageFont
+from playwright.sync_api import Browser, Page, sync_playwright
+
+from cli.demo.stories import ITEM
+from tests.support.browsers.shared_browser import ARGUMENTS, CHROMIUM
+from tests.support.checks.accessibility import PHONE, WIDE
+from tests.support.e2e.pages import sign_in, speak
+from tests.support.factories.demo_users import People
+from tests.support.repository import ROOT
+from tests.support.servers.command_line import run_command
+from tests.support.servers.platforms import fresh
+from tests.support.servers.processes import wait_until
+
+FOLDER = ROOT / "docs" / "pictures"
+PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000
+
+
+@dataclass(frozen=True, slots=True)
+class Picture:
+    name: str
+    address: str
+    username: str | None = "citizen"
+    language: str = "en"
+    is_phone: bool = False
+
+
+PICTURES = (
+    Picture("home", "/", None),
+    Picture("home-signed-in", "/"),
+    Picture("home-phone", "/", language="zh-Hans", is_phone=True),
+    Picture("before-you-start", f"/items/{ITEM}/apply?anew=1"),
+    Picture("questions-phone", "/drafts/{draft}/questions/all", language="zh-Hans", is_phone=True),
+    Picture("check-your-answers", "/drafts/{draft}/check"),
+    Picture("cases", "/cases"),
+    Picture("cases-phone", "/cases", language="zh-Hans", is_phone=True),
+    Picture("case-to-correct", "/cases/{correctable}"),
+    Picture("case-and-rating", "/cases/{rated}"),
+    Picture("certificates", "/certificates"),
+    Picture("result", "/cases/{rated}/result"),
+    Picture("figures", "/figures/", None),
+    Picture("app-phone", "/app/", language="zh-Hant", is_phone=True),
+    Picture("worklist", "/work", "officer"),
+    Picture("what-to-mend", "/work/mend", "supervisor"),
+    Picture("officers-case", "/cases/{open}", "officer"),
+)
+
+
+def take(browser: Browser, base: str, numbers: dict[str, str]) -> None:
+    for picture in PICTURES:
+        with _visiting(browser, base, picture) as page:
+            if picture.username:
+                page.goto("/login/start")
+                sign_in(page, picture.username)
+            page.goto(picture.address.format(**numbers))
+            page.wait_for_load_state("networkidle")
+            _save(page.screenshot(), FOLDER / f"{picture.name}.png")
+
+
+@contextmanager
+def _visiting(browser: Browser, base: str, picture: Picture) -> Iterator[Page]:
+    size = PHONE if picture.is_phone else WIDE
+    context = browser.new_context(base_url=base, viewport=size, locale=picture.language)
+    speak(context, base, picture.language)
+    yield context.new_page()
+    context.close()
+
+
+def _save(png: bytes, path: Path) -> None:
+    """Save a page with 128 colours. It looks the same, and the file has half the size."""
+    Image.open(BytesIO(png)).convert("RGB").quantize(128).save(path, optimize=True)
+
+
+def scanned(*lines: str) -> bytes:
+    """Return the photo of a document with these lines."""
+    made, page = BytesIO(), Image.new("RGB", (1000, 640), (226, 219, 203))
+    for number, line in enumerate(lines):
+        ImageDraw.Draw(page).text((70, 80 + 90 * number), line, fill=(40, 40, 40), font=ImageFont.load_default(48))
+    page.save(made, "JPEG")
+    return made.getvalue()
+
+
+def hand_in(people: People, number: str) -> None:
+    card = scanned("RESIDENT IDENTITY CARD", "Zhang Xiaolan", "11010519491231002X")
+    for document, picture in (("identity-card", card), ("photo", scanned("Photo")), ("ground-proof", scanned("Lease"))):
+        sent = {"data": {"document": document}, "files": {"file": (f"{document}.jpg", picture)}}
+        people.sign_in("citizen").post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
+
+
+def file_cases(people: People) -> dict[str, str]:
+    """Return the numbers of cases, one of each kind."""
+    numbers = {name: people.file().json()["number"] for name in ("rated", "open", "correctable")}
+    hand_in(people, numbers["open"])
+    asked = {"note": "The lease is missing its last page.", "missing": [{"document": "ground-proof"}]}
+    people.act("clerk", numbers["correctable"], "request_correction", **asked).raise_for_status()
+    about_home = ("registered_address", "current_address", "lived_here_since", "ground", "employer_or_school")
+    form = {name: people.example(ITEM)[name] for name in about_home}
+    begun = people.sign_in("citizen").post("/api/v1/drafts", json={"item": ITEM, "form": form, "prefill": True})
+    numbers["draft"] = begun.raise_for_status().json()["id"]
+    people.close(numbers["rated"])
+    wait_until("the case can be rated", lambda: people.rate(numbers["rated"]).is_success)
+    return numbers
+
+
+def main() -> None:
+    with (
+        fresh(Path(os.environ.get("ONEHALL_STATE", "var")) / "pictures", PORT) as platform,
+        sync_playwright() as driver,
+    ):
+        platform.up()
+        people = People(platform)
+        numbers = file_cases(people)
+        people.leave()
+        run_command(platform.environment, "demo", "year")
+        browser = driver.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
+        take(browser, platform.environment["ONEHALL_BASE_URL"], numbers)
+        browser.close()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,125 @@
+"""The sample of a department's own case system, with an official who decides every case on the desk. Tests kill it."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import closing, contextmanager
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import httpx2
+import psycopg2
+
+from cli.demo.stories import SECRET
+from onehall.local.platform import Platform
+from services.identity.demo import CASE_SYSTEM
+from tests.support.factories.demo_users import People
+from tests.support.factories.sample_files import PDF
+from tests.support.servers.processes import kill, wait_until
+
+ITEM = "birth-registration"
+"""A department may hand in one of its documents."""
+DOCUMENT = "marriage-certificate"
+MOST_AT_ONCE = 100
+"""How many cases one call may assign."""
+
+_PROGRAM = """
+import os, threading, time
+from pathlib import Path
+from departments import sample
+
+def decide_all():
+    database, official = sample.open_database(), ("8017", "欧阳明")
+    document, paper = os.environ["DOCUMENT"], Path(os.environ["PAPER"])
+    while True:
+        for [number] in database.execute("SELECT number FROM desk").fetchall():
+            sample.decide(database, number, "accept_and_approve", official, "checked", document, paper)
+        time.sleep(0.05)
+
+threading.Thread(target=decide_all, daemon=True).start()
+sample.main(["run"])
+"""
+_EFFECTS = """
+SELECT (SELECT count(*) FROM case_history WHERE number = wanted AND event = 'case.approved'),
+    (SELECT count(*) FROM case_notes WHERE number = wanted),
+    (SELECT count(*) FROM attachments WHERE number = wanted AND status = 'clean'), count(*)
+FROM unnest(%s) AS wanted GROUP BY 1, 2, 3
+"""
+_DECIDED = "SELECT count(DISTINCT number) FROM case_history WHERE number = ANY(%s) AND event = 'case.approved'"
+
+
+class CaseSystem:
+    """Its program can be killed and started again. Its database stays."""
+
+    def __init__(self, platform: Platform, folder: Path) -> None:
+        self._cases = platform.environment["ONEHALL_CASES_DATABASE_URL"]
+        self._log = folder / "log"
+        broker = urlsplit(platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
+        paper = folder / "marriage.pdf"
+        paper.write_bytes(PDF)
+        self._environment = {
+            "ONEHALL_ISSUER": platform.environment["ONEHALL_BASE_URL"],
+            "ONEHALL_AMQP_URI": broker._replace(netloc=broker.netloc.rpartition("@")[2]).geturl(),
+            "ONEHALL_CLIENT_ID": CASE_SYSTEM,
+            "ONEHALL_CLIENT_SECRET": SECRET,
+            "CASE_SYSTEM_DATABASE": str(folder / "cases.db"),
+            "PAPER": str(paper),
+            "DOCUMENT": DOCUMENT,
+        }
+        self._process: subprocess.Popen[bytes] | None = None
+
+    def start(self) -> None:
+        with self._log.open("ab") as log:
+            command = [sys.executable, "-c", _PROGRAM]
+            self._process = subprocess.Popen(command, env=os.environ | self._environment, stderr=log)
+
+    def kill(self) -> None:
+        assert self._process is not None
+        assert self._process.poll() is None, f"it has ended by itself: {self.log()}"
+        kill(self._process)
+
+    def log(self) -> str:
+        return self._log.read_text()
+
+    def effects(self, numbers: Collection[str]) -> dict[tuple[int, int, int], int]:
+        """Count the approvals, notes and files of each case. Return how many cases have these three numbers."""
+        with closing(psycopg2.connect(self._cases)) as connection, connection.cursor() as cursor:
+            cursor.execute(_EFFECTS, [list(numbers)])
+            return {(approvals, notes, files): cases for approvals, notes, files, cases in cursor.fetchall()}
+
+    def count_decided(self, numbers: Collection[str]) -> int:
+        with closing(psycopg2.connect(self._cases)) as connection, connection.cursor() as cursor:
+            cursor.execute(_DECIDED, [list(numbers)])
+            return int(cursor.fetchall()[0][0])
+
+
+@contextmanager
+def working(platform: Platform, folder: Path) -> Iterator[CaseSystem]:
+    system = CaseSystem(platform, folder)
+    system.start()
+    try:
+        yield system
+    except AssertionError as error:
+        error.add_note(f"The end of the case system's log:\n{system.log()[-5_000:]}")
+        raise
+    finally:
+        system.kill()
+
+
+def assign(people: People, filed: Sequence[httpx2.Response]) -> list[str]:
+    """Let the supervisor assign these new cases to the system, as soon as it has called. Return their numbers."""
+    cases = [response.raise_for_status().json() for response in filed]
+    for begin in range(0, len(cases), MOST_AT_ONCE):
+        wanted = [{name: case[name] for name in ("number", "sequence")} for case in cases[begin : begin + MOST_AT_ONCE]]
+
+        def try_once(wanted: list[dict[str, object]] = wanted) -> bool:
+            asked = {"to": [CASE_SYSTEM], "cases": wanted}
+            response = people.sign_in("supervisor").post("/api/v1/cases/assignments", json=asked)
+            # cases that are locked at this moment are skipped, for example by an earlier attempt that timed out
+            return response.is_success and not response.json()["left"]
+
+        wait_until("they are assigned", try_once)
+    return [case["number"] for case in cases]

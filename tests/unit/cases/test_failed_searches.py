@@ -1,0 +1,70 @@
+"""What people search for in vain is collected without anything that says who they are."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from types import SimpleNamespace
+from typing import Any, cast
+
+import pytest
+
+from services.cases.catalogue.listing import list_items
+from services.cases.catalogue.model import Filter
+from services.cases.failed_searches import buffer
+from services.cases.service import CasesService
+from tests.support.cases.transactions import SHIPPED
+
+
+@pytest.fixture(autouse=True)
+def _collects_anew() -> Iterator[None]:
+    buffer.take()
+    yield
+    buffer.take()
+
+
+def search(words: str) -> None:
+    buffer.note(words, list_items(SHIPPED, words, Filter(), None, 20))
+
+
+@pytest.mark.parametrize(
+    ("words", "collected"),
+    [
+        ("停车位", {("", "停车位"): 1}),
+        (" ＷｉＦｉ  密码 ", {("", "wifi 密码"): 1}),
+        # the first result only shares words with it, and its department may know more
+        ("落户政策", {("civil-affairs", "落户政策"): 1}),
+        ("居住证", {}),
+        ("13812345678", {}),
+        ("138.1234.5678", {}),
+        ("查 110105 19491231 002X", {}),
+        ("停", {}),
+        ("我想知道" * 11, {}),
+    ],
+)
+def test_only_what_nobody_offers_is_collected(words: str, collected: dict[tuple[str, str], int]) -> None:
+    search(words)
+    assert buffer.take() == collected
+
+
+@pytest.mark.parametrize(
+    ("asked", "collected"),
+    [
+        ({"facets": True}, {("", "停车位"): 1}),
+        # the text of a message, for which a department is looked for
+        ({"limit": 1}, {}),
+        ({"facets": True, "department": "civil-affairs"}, {}),
+    ],
+)
+def test_only_searches_of_the_search_page_are_collected(asked: dict[str, Any], collected: dict[Any, int]) -> None:
+    service = cast(CasesService, SimpleNamespace(catalogue=SHIPPED))
+    CasesService.list_items(service, "停车位", **asked)
+    assert buffer.take() == collected
+
+
+def test_what_could_not_be_saved_is_kept() -> None:
+    search("停车位")
+    taken = buffer.take()
+    search("停车位")
+    buffer.give_back(taken)
+    assert buffer.take() == {("", "停车位"): 2}
+    assert buffer.take() == {}

@@ -1,0 +1,126 @@
+"""What programs of other systems send as they are set up out of the box, and what they are told."""
+
+from __future__ import annotations
+
+import gzip
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from contracts import errors
+from tests.support.gateway.api import EVERY_SCOPE, FILING, address_at, api_operations, describe
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_door
+
+ENGLISH = {"Accept-Language": "en", "Content-Type": "application/json"}
+TEXT = json.dumps(FILING, ensure_ascii=False)
+
+
+@pytest.mark.bad_input("a body in GBK or another encoding, or a compressed one")
+@pytest.mark.parametrize(
+    ("body", "heads", "status", "reason"),
+    [
+        (TEXT.encode("gbk"), {}, 400, "UTF-8"),
+        (TEXT.encode("gbk"), {"Content-Type": "application/json; charset=GBK"}, 400, "GBK"),
+        (gzip.compress(TEXT.encode(), mtime=0), {}, 400, "compressed"),
+        (gzip.compress(TEXT.encode(), mtime=0), {"Content-Encoding": "gzip"}, 415, "compression"),
+        (b"x", {"Content-Encoding": "identity, BR"}, 415, "compression"),
+    ],
+)
+def test_a_body_that_we_cannot_read_is_refused_with_the_reason(
+    body: bytes, heads: dict[str, str], status: int, reason: str
+) -> None:
+    rpc = FakeRpc()
+    refused = make_door(rpc).post("/api/v1/cases", content=body, headers=bearer() | ENGLISH | heads)
+    assert (refused.status_code, reason in refused.json()["detail"]) == (status, True)
+    assert rpc.of("cases.submit_case") == []
+    assert refused.headers.get("accept-encoding") == ("identity" if status == 415 else None)
+
+
+def test_a_content_encoding_that_names_no_compression_changes_nothing() -> None:
+    headers = bearer() | ENGLISH | {"Content-Encoding": "UTF-8"}
+    sent = make_door(FakeRpc({"cases.submit_case": CASE})).post("/api/v1/cases", content=TEXT, headers=headers)
+    assert sent.status_code == 201
+
+
+def test_the_provider_reads_no_other_encoding_either() -> None:
+    rpc = FakeRpc()
+    body = '{"client_name": "市民服务"}'.encode("gbk")
+    refused = make_door(rpc).post("/oauth/register", content=body, headers=ENGLISH)
+    assert (refused.status_code, refused.json()["error"]) == (400, "invalid_request")
+    assert rpc.of("identity.answer_protocol") == []
+
+
+@pytest.mark.bad_input("a parameter in an address that was encoded in GBK")
+def test_an_address_that_was_encoded_in_gbk_is_told_so() -> None:
+    rpc = FakeRpc()
+    refused = make_door(rpc).get("/api/v1/items?q=%BE%D3%D7%A1%D6%A4", headers=ENGLISH)
+    (fault,) = refused.json()["errors"]
+    assert (refused.status_code, fault["parameter"], "UTF-8" in fault["detail"]) == (422, "q", True)
+    assert rpc.calls == []
+
+
+@pytest.mark.bad_input("a slash at the end of an address that a program posts to")
+def test_a_slash_behind_the_address_changes_no_request() -> None:
+    rpc = FakeRpc({"cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.delete_draft": None})
+    door, headers = make_door(rpc), bearer() | ENGLISH
+    assert door.post("/api/v1/cases/", content=TEXT, headers=headers).status_code == 201
+    acted = door.post("/api/v1/cases/OH-1/actions/", json={"action": "withdraw"}, headers=bearer())
+    assert (acted.status_code, rpc.of("cases.act_on_case")[0][:2]) == (200, ("OH-1", "withdraw"))
+    assert door.request("DELETE", "/api/v1/drafts/1/", headers=headers).status_code == 204
+    assert door.post("/oauth/token/", content="grant_type=x").status_code == 200
+    wrong = door.request("DELETE", "/api/v1/items/", headers=headers)
+    assert (wrong.status_code, wrong.headers["allow"]) == (405, "GET")
+    assert door.post("/api/v1/nothing/", content=TEXT, headers=headers).status_code == 404
+
+
+def optional_members() -> Iterator[tuple[str, str, str]]:
+    """Yield each member that a JSON body of the API may leave out: method, path, and name."""
+    schemas = describe()["components"]["schemas"]
+    for method, path, operation in api_operations():
+        body = operation.get("requestBody", {}).get("content", {}).get("application/json", {}).get("schema", {})
+        schema: dict[str, Any] = schemas.get(body.get("$ref", "").rpartition("/")[2], {})
+        for name in schema.get("properties", {}).keys() - set(schema.get("required", ())):
+            yield method, path, name
+
+
+@pytest.mark.bad_input("null for a member, or an answer in a form, that may be left out")
+@pytest.mark.slow
+def test_null_for_an_optional_member_means_that_it_is_left_out() -> None:
+    door, headers = make_door(FakeRpc()), bearer(scope=EVERY_SCOPE)
+    members = list(optional_members())
+    assert len(members) > 50
+    for method, path, name in members:
+        said, left_out = (
+            door.request(method, address_at(path), json=body, headers=headers) for body in ({name: None}, {})
+        )
+        assert (said.status_code, said.text) == (left_out.status_code, left_out.text), (method, path, name)
+
+
+def test_a_member_that_is_null_gets_its_default() -> None:
+    rpc = FakeRpc({"cases.create_subscription": {}})
+    with_null = {"name": "permits", "filter": {"types": None, "items": ["x"]}, "delivery": None, "start": None}
+    for wanted in (with_null, {"name": "permits", "filter": {"items": ["x"]}}):
+        headers = bearer(scope="events", department="civil-affairs")
+        assert make_door(rpc).post("/api/v1/subscriptions", json=wanted, headers=headers).status_code == 201
+    assert rpc.of("cases.create_subscription") == [("permits", {"items": ["x"]}, "amqp", None, "now")] * 2
+
+
+@pytest.mark.parametrize(
+    ("error", "seconds"),
+    [
+        (errors.ReplayTooSoon(60), "60"),
+        (errors.ReplayUnderWay("permits"), "5"),
+        (errors.DeadLettersInHand("permits"), "5"),
+        (errors.WebhookTestUnderWay("permits"), "5"),
+        (errors.WebhookJustResumed("permits"), "10"),
+        (errors.TooManyNewSubscriptions(200), "3600"),
+    ],
+)
+def test_who_is_told_to_wait_is_told_how_long(error: Exception, seconds: str) -> None:
+    rpc = FakeRpc({"cases.replay_subscription": error})
+    refused = make_door(rpc).post(
+        "/api/v1/subscriptions/permits/replays", json={"from": "beginning"}, headers=bearer(scope="events")
+    )
+    assert (refused.status_code, refused.headers["retry-after"]) == (409, seconds)

@@ -1,0 +1,110 @@
+"""The gateway with a real ClamAV daemon of Debian, which has one signature: that of EICAR's test file."""
+
+from __future__ import annotations
+
+import asyncio
+import subprocess
+import tempfile
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import pytest
+
+from contracts.files import MAX_BYTES
+from deploy.check import compose
+from gateway.files.errors import FileRefused
+from gateway.files.virus_scanner import Clamd, ScannerAway
+from gateway.files.zip_validation import MOST_UNPACKED
+from onehall.local.fakes.virus_scanner import EICAR
+from tests.support.factories import sample_files
+from tests.support.factories.sample_files import MEGABYTE, PDF
+from tests.support.repository import ROOT
+from tests.support.servers.processes import wait_until
+
+DAEMON = Path("/usr/sbin/clamd")
+STREAM_LIMIT = 2 * MEGABYTE
+SCAN_LIMIT = 3 * MEGABYTE
+
+pytestmark = pytest.mark.skipif(not DAEMON.exists(), reason="there is no clamd: apt-get install clamav-daemon")
+
+
+@pytest.fixture(scope="module")
+def clamd() -> Iterator[Clamd]:
+    # the path must be short, because the name of a socket can only have about a hundred characters
+    with tempfile.TemporaryDirectory(prefix="clamd") as name:
+        folder = Path(name)
+        (folder / "signatures").mkdir()
+        # the format is "Name:TargetType:Offset:HexSignature". This signature applies to any file, at any place
+        (folder / "signatures" / "test.ndb").write_text(f"Eicar-Test-Signature:0:*:{EICAR.hex()}\n")
+        (folder / "clamd.conf").write_text(
+            f"LocalSocket {folder}/socket\nDatabaseDirectory {folder}/signatures\nTemporaryDirectory {folder}\n"
+            f"Foreground yes\nStreamMaxLength {STREAM_LIMIT}\n"
+            f"AlertExceedsMax yes\nMaxFileSize {SCAN_LIMIT}\nMaxScanSize {SCAN_LIMIT}\nLogFile {folder}/log\n"
+        )
+        daemon = subprocess.Popen(
+            [DAEMON, "--config-file", folder / "clamd.conf"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+        )
+        try:
+            wait_until("clamd listens", (folder / "socket").exists)
+            yield Clamd(f"{folder}/socket")
+        finally:
+            daemon.terminate()
+            daemon.wait(30)
+
+
+async def chunks(content: bytes) -> AsyncIterator[bytes]:
+    for at in range(0, len(content), 100_000):
+        yield content[at : at + 100_000]
+
+
+def scan(clamd: Clamd, content: bytes) -> str | None:
+    return asyncio.run(clamd.scan(chunks(content)))
+
+
+def test_a_clean_file_is_clean(clamd: Clamd) -> None:
+    for content in (PDF, sample_files.docx(), sample_files.picture(), bytes(MEGABYTE)):
+        assert scan(clamd, content) is None
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        EICAR,
+        PDF[:-6] + EICAR + PDF[-6:],
+        sample_files.docx(word__media__a=EICAR),
+        bytes(150_000) + EICAR + bytes(150_000),
+    ],
+    ids=["alone", "in a document", "compressed", "in a later chunk"],
+)
+def test_a_virus_is_found_and_named(clamd: Clamd, content: bytes) -> None:
+    assert scan(clamd, content) == "Eicar-Test-Signature.UNOFFICIAL"
+
+
+def test_what_it_does_not_read_whole_is_not_clean(clamd: Clamd) -> None:
+    # the daemon says so and closes the connection, and we may see either of these first
+    with pytest.raises(ScannerAway):
+        scan(clamd, bytes(STREAM_LIMIT + MEGABYTE))
+    assert scan(clamd, PDF) is None
+
+
+def test_a_file_of_which_it_leaves_out_a_part_is_neither_clean_nor_a_virus(clamd: Clamd) -> None:
+    for hidden in (b"", EICAR):
+        with pytest.raises(FileRefused, match="unscanned"):
+            scan(clamd, sample_files.docx(word__media__a=bytes(SCAN_LIMIT) + hidden))
+
+
+def test_compose_has_a_clamd_that_tells_what_it_leaves_out() -> None:
+    options = compose.read(ROOT)["services"]["clamav"]["environment"]
+    file_limit, scan_limit = (
+        int(options[f"CLAMD_CONF_{name}"].removesuffix("M")) * MEGABYTE for name in ("MaxFileSize", "MaxScanSize")
+    )
+    assert options["CLAMD_CONF_AlertExceedsMax"] == "yes"
+    assert file_limit >= scan_limit > MOST_UNPACKED + MAX_BYTES
+
+
+def test_many_at_once(clamd: Clamd) -> None:
+    async def all_at_once() -> list[str | None]:
+        contents = [PDF if number % 2 else EICAR for number in range(20)]
+        return await asyncio.gather(*(clamd.scan(chunks(content)) for content in contents))
+
+    assert [bool(found) for found in asyncio.run(all_at_once())] == [True, False] * 10

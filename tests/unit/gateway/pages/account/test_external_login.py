@@ -1,0 +1,145 @@
+"""The pages with which people sign in with an external login, and out again. The process that asks it is a stand-in."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from contracts.errors import SessionEnded, SignInRefused
+from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUEST, SESSION, STATE, opened
+from tests.support.gateway.fakes import BASE, FakeRpc, web_session
+
+
+def test_the_button_is_a_link_and_stands_beside_all_other_ways() -> None:
+    door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": True}}))
+    page = door.get(f"/login?next={REQUEST}", headers=EN).text
+    assert f'href="/login/with/city?fresh=true&amp;next={REQUEST}"' in page
+    assert "Sign in with the province" in page
+    assert 'name="password"' in page
+
+
+def test_without_an_upstream_the_page_is_as_before() -> None:
+    door, process = opened(FakeRpc({"identity.answer_authorization": {"page": "login", "redirect_uri": BASE}}))
+    assert "/login/with/" not in door.get(f"/login?next={REQUEST}", headers=EN).text
+    assert process.asked == []
+
+
+@pytest.mark.parametrize("outcome", ["away", "slow", "unreadable", "refuses-us", "wrong-token"])
+def test_a_fault_there_is_named_and_is_no_fault_of_ours(outcome: str) -> None:
+    rpc = FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": False}})
+    door, _ = opened(rpc, leave={"outcome": outcome})
+    back = door.get(f"/login/with/city?next={REQUEST}", headers=EN)
+    page = door.get(back.headers["location"], headers=EN)
+    assert (back.status_code, page.status_code) == (303, 200)
+    assert "You can’t sign in with the province now" in page.text
+
+
+def test_the_browser_that_was_sent_there_is_signed_in() -> None:
+    rpc = FakeRpc({"identity.sign_in_by_upstream": SESSION})
+    door, process = opened(rpc, come_back={"answer": "A", "session": "S"})
+    assert door.get("/login/with/city?next=/cases", headers=EN).headers["location"] == "https://login.example/auth"
+    back = door.get(f"/login/from/city?code=c&state={STATE}", headers=EN)
+    assert back.headers["location"] == "/cases"
+    assert process.asked[-1][2]["is_known"]
+    assert rpc.of("identity.sign_in_by_upstream")[0][:5] == ("A", "web", "/cases", True, False)
+
+
+def test_another_browser_is_sent_there_itself_and_is_asked_first() -> None:
+    rpc = FakeRpc({"identity.sign_in_by_upstream": SESSION})
+    door, process = opened(rpc, come_back={"outcome": "elsewhere"})
+    callback = f"/login/from/city?code=c&state={STATE}"
+    assert door.get(callback, headers=EN).headers["location"] == "https://login.example/auth"
+    assert not process.asked[0][2]["is_known"]
+    process.answers["come_back"] = {"answer": "A", "session": None}
+    door.get(callback, headers=EN)
+    assert rpc.of("identity.sign_in_by_upstream")[0][3] is False
+
+
+def test_a_look_without_opening_uses_no_code() -> None:
+    door, process = opened(FakeRpc({}))
+    for path in ("/login/with/city", f"/login/from/city?code=c&state={STATE}", "/signed-out/upstream"):
+        assert door.request("HEAD", path).status_code == 200
+    assert process.asked == []
+
+
+@pytest.mark.parametrize("why", ["new", "asked", "known", "counter", "nameless"])
+def test_one_page_shows_who_it_is_and_one_button(why: str) -> None:
+    door, _ = opened(FakeRpc({"identity.get_arrival": ARRIVED | {"why": why}}))
+    for language in ("en", "zh-Hans", "zh-Hant"):
+        page = door.get("/login/arrived", headers={"Accept-Language": language}).text
+        assert "王*明" in page
+        main = page.partition("<main")[2].partition("</main>")[0]
+        assert len(re.findall(r'class="govuk-button"', main)) == 1
+
+
+def test_who_continues_is_at_their_page_and_twice_does_no_harm() -> None:
+    rpc = FakeRpc({"identity.accept_arrival": SESSION | {"next": "/cases", "needs_phone": False}})
+    door, _ = opened(rpc)
+    assert door.post("/login/arrived?next=/cases", headers=FORM).headers["location"] == "/cases"
+    rpc.answers["identity.accept_arrival"] = SessionEnded()
+    assert door.post("/login/arrived?next=/cases", headers=FORM).headers["location"] == "/cases"
+    rpc.answers["identity.accept_arrival"] = SESSION | {"next": "/cases", "needs_phone": True}
+    offered = door.post("/login/arrived?next=/cases", headers=FORM).headers["location"]
+    page = door.get(offered, headers=EN).text
+    assert 'href="/cases"' in page
+    assert 'href="/account/security/address/sms?next=%2Fcases"' in page, "who adds the number comes there, too"
+
+
+def test_an_answer_that_is_worth_nothing_leads_back() -> None:
+    rpc = FakeRpc({"identity.sign_in_by_upstream": SignInRefused(), "identity.answer_authorization": ASKED})
+    door, _ = opened(rpc, come_back={"answer": "A"})
+    back = door.get("/login/from/city?ticketId=t", headers=EN)
+    page = door.get(back.headers["location"], headers=EN).text
+    assert "the province did not confirm your sign-in" in page
+    assert 'href="/login/with/city?' in page, "the person can try again"
+
+
+def test_whoever_comes_back_after_the_button_was_closed_is_told_so() -> None:
+    door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED}), come_back={"outcome": "closed"})
+    back = door.get("/login/from/town?code=c", headers=EN)
+    assert "no longer offered" in door.get(back.headers["location"], headers=EN).text
+
+
+def test_whoever_takes_too_long_still_comes_to_their_program() -> None:
+    door, _ = opened(FakeRpc({"identity.get_arrival": SessionEnded()}))
+    late = door.get(f"/login/arrived?next={REQUEST}", headers=EN)
+    assert late.headers["location"] == "/oauth/authorize?client_id=web"
+
+
+def test_who_continues_and_is_refused_is_told_why() -> None:
+    refused = {"refused": "needs-password", "next": "/cases", "needs_phone": False, "upstream": "city"}
+    door, _ = opened(FakeRpc({"identity.accept_arrival": refused, "identity.answer_authorization": ASKED}))
+    back = door.post("/login/arrived?next=/cases", headers=FORM)
+    assert "sign in with the password" in door.get(back.headers["location"], headers=EN).text
+
+
+@pytest.mark.parametrize(
+    ("path", "method"), [("/login/arrived", "accept_arrival"), ("/account/security/upstream", "connect_arrival")]
+)
+def test_nobody_agrees_to_a_person_whom_they_did_not_see(path: str, method: str) -> None:
+    accepted = {f"identity.{method}": SESSION | {"next": "/cases"}}
+    rpc = FakeRpc({"identity.get_web_session": web_session(), "identity.get_arrival": ARRIVED} | accepted)
+    door, _ = opened(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    door.cookies.set("onehall_session", "s-1")
+    door.cookies.set("onehall_arrival", "first")
+    page = door.get(path, headers=EN).text
+    assert "王*明" in page
+    seen = {"seen": re.findall(r'name="seen" value="(\w+)"', page)[0]}
+    door.cookies.set("onehall_arrival", "somebody else, who came back in another tab")
+    assert door.post(path, data=seen, headers=FORM).headers["location"] == path, "the page is shown again"
+    assert rpc.of(f"identity.{method}") == []
+    door.cookies.set("onehall_arrival", "first")
+    assert door.post(path, data=seen, headers=FORM).headers["location"] == "/cases"
+
+
+def test_signing_out_ends_here_first_and_then_there() -> None:
+    door, process = opened(FakeRpc({"identity.sign_out": None}), sign_out={"address": "https://login.example/out"})
+    door.cookies.set("onehall_upstream", "city.S")
+    assert door.post("/logout", headers=FORM).headers["location"] == "/signed-out"
+    page = door.get("/signed-out", headers=EN)
+    assert page.headers["refresh"] == "1; url=/signed-out/upstream"
+    assert 'href="/signed-out/upstream"' in page.text
+    assert door.get("/signed-out/upstream").headers["location"] == "https://login.example/out"
+    assert process.asked == [("sign_out", ("city", "S", f"{BASE}/signed-out"), {})]

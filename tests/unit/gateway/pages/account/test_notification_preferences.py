@@ -1,0 +1,116 @@
+"""The page and the API where people choose their messages, and the address that switches mails off."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+
+from contracts.errors import InvalidInput, NotFound
+from gateway.pages.account import notification_preferences
+from services.notify.domain import DEFAULT_CHANNELS
+from services.notify.preferences import topics
+from tests.support.gateway.fakes import Door, FakeRpc, bearer, make_door, web_session
+
+TOPICS = {topic: ["inbox", "mail"] for topic in topics.TOPICS}
+CHOSEN: dict[str, Any] = {
+    "locale": "en",
+    "channels": ["inbox", "mail"],
+    "topics": TOPICS | {"rating": ["inbox"]},
+    "time_zone": "America/St_Johns",
+    "quiet_hours": {"from": "22:00", "until": "07:00"},
+    "digest": "week",
+    "offered": ["inbox", "mail", "sms"],
+}
+TOKEN = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"
+
+
+def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, Door]:
+    rpc = FakeRpc({"identity.get_web_session": web_session(**claims), "identity.choose_language": None} | answers)
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door
+
+
+def fields(page: str) -> dict[str, list[str]]:
+    """Return what a browser posts for this page if the person changes nothing."""
+    posted: dict[str, list[str]] = {}
+    for tag in re.findall(r"<input [^>]*>", page):
+        is_sent = 'type="hidden"' in tag or 'type="time"' in tag or " checked" in tag
+        name, value = re.search(r' name="([^"]*)"', tag), re.search(r' value="([^"]*)"', tag)
+        if is_sent and name and value:
+            posted.setdefault(name[1], []).append(value[1])
+    zone = re.search(r'<option value="([^"]*)" selected', page)
+    assert zone
+    return posted | {"time-zone": [zone[1]]}
+
+
+def test_the_page_knows_the_topics_and_channels_of_notify() -> None:
+    assert (notification_preferences.TOPICS, notification_preferences.ACTION, notification_preferences.WORK) == (
+        topics.TOPICS,
+        topics.ACTION,
+        topics.WORK,
+    )
+    assert notification_preferences.CHANNELS == DEFAULT_CHANNELS
+
+
+@pytest.mark.parametrize("roles", [[], ["officer"]])
+def test_saving_the_page_as_it_is_changes_nothing(roles: list[str]) -> None:
+    rpc, door = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": CHOSEN}, roles=roles)
+    page = door.get("/inbox/preferences").text
+    assert ('value="work"' in page) is bool(roles)
+    assert door.post("/inbox/preferences", data=fields(page)).status_code == 303
+    [(saved,)] = rpc.of("notify.set_preferences")
+    assert CHOSEN | saved | {"topics": CHOSEN["topics"] | saved["topics"]} == CHOSEN
+
+
+def test_what_is_wrong_is_said_at_its_field_and_what_was_chosen_stays() -> None:
+    wrong = InvalidInput([{"pointer": "/quiet_hours/until", "rule": "required", "value": None}])
+    _, door = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": wrong})
+    posted = fields(door.get("/inbox/preferences").text) | {"quiet-from": ["21:15"], "quiet-until": [""]}
+    answer = door.post("/inbox/preferences", data=posted)
+    assert answer.status_code == 422
+    assert 'href="#quiet-until"' in answer.text
+    assert 'value="21:15"' in answer.text
+
+
+def test_a_mail_program_switches_a_topic_off_with_one_request() -> None:
+    """RFC 8058, section 3.2: the mail program posts a form without cookies, and follows no redirect."""
+    rpc = FakeRpc({"notify.unsubscribe": {"topic": "rating"}})
+    door = make_door(rpc)
+    address = f"/unsubscribe/{TOKEN}"
+    assert door.post(address, data={"List-Unsubscribe": "One-Click"}).status_code == 200
+    as_file = {"List-Unsubscribe": (None, "One-Click")}
+    assert door.post(address, files=as_file, headers={"Origin": "https://mail.example"}).status_code == 200
+    assert rpc.of("notify.unsubscribe") == [(TOKEN,)] * 2
+
+
+def test_opening_the_address_changes_nothing() -> None:
+    rpc = FakeRpc({"notify.get_unsubscribing": {"topic": "rating"}})
+    page = make_door(rpc).get(f"/unsubscribe/{TOKEN}", headers={"Accept-Language": "en"}).text
+    assert "Invitations to rate" in page
+    assert page.count('<form method="post"') == page.count('<button class="govuk-button"') == 1
+    assert [name for name, _, _ in rpc.calls] == ["notify.get_unsubscribing"]
+
+
+def test_an_unknown_token_is_not_found() -> None:
+    unknown = NotFound("unsubscribing", "")
+    door = make_door(FakeRpc({"notify.get_unsubscribing": unknown, "notify.unsubscribe": unknown}))
+    assert door.get("/unsubscribe/x").status_code == door.post("/unsubscribe/x").status_code == 404
+
+
+def test_the_api_passes_on_only_what_was_sent() -> None:
+    rpc = FakeRpc({"notify.set_preferences": lambda chosen: CHOSEN | chosen})
+    door = make_door(rpc)
+    for sent in (
+        {"locale": "en", "channels": ["mail"]},
+        {"locale": "en", "channels": ["mail"], "quiet_hours": None},
+        # a program that sends back what it has received
+        CHOSEN,
+    ):
+        assert door.request("PUT", "/api/v1/preferences", json=sent, headers=bearer()).json() == CHOSEN | sent
+        assert rpc.of("notify.set_preferences")[-1] == (sent,)
+    no_end = {"locale": "en", "channels": ["mail"], "quiet_hours": {"from": "22:00"}}
+    refused = door.request("PUT", "/api/v1/preferences", json=no_end, headers=bearer())
+    assert [error["pointer"] for error in refused.json()["errors"]] == ["/quiet_hours/until"]

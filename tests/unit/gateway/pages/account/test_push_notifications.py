@@ -1,0 +1,130 @@
+"""Switching notices in a browser on and off, and how this changes when people sign in or out."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import httpx2
+import pytest
+
+from gateway.auth.sessions import PUSH, SESSION
+from tests.support.fakes.push_service import new_browser
+from tests.support.gateway.fakes import Door, FakeRpc, bearer, make_door, web_session
+
+KEY = "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8"
+HERE = {"id": "here", "channel": "push", "browser": "Firefox, Windows", "added_at": "2026-12-01T08:00:00Z"}
+THERE = HERE | {"id": "there", "browser": "Chrome, Android"}
+EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
+
+
+def open_inbox(known: list[dict[str, Any]], **settings: Any) -> tuple[FakeRpc, Door]:
+    answers = {
+        "identity.get_web_session": web_session(),
+        "notify.open_inbox": EMPTY,
+        "identity.list_endpoints": known,
+        "identity.add_endpoint": "new",
+        "identity.remove_endpoint": None,
+    }
+    rpc = FakeRpc(answers)
+    door = make_door(rpc, **({"push_public_key": KEY} | settings))
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door
+
+
+def forgets_browser(response: httpx2.Response) -> bool:
+    return any(
+        cookie.startswith(f'{PUSH}=""') and "Max-Age=0" in cookie for cookie in response.headers.get_list("set-cookie")
+    )
+
+
+def test_the_inbox_offers_notices_only_where_they_are_set_up() -> None:
+    _, door = open_inbox([])
+    assert 'href="/inbox/browsers"' in door.get("/inbox").text
+    assert f'data-push="{KEY}" hidden' in door.get("/inbox/browsers").text
+    _, door = open_inbox([], push_public_key="")
+    assert "/inbox/browsers" not in door.get("/inbox").text
+
+
+def test_this_browser_and_others_can_be_removed_without_a_script() -> None:
+    rpc, door = open_inbox([HERE, THERE, HERE | {"id": "a-chat", "channel": "wechat"}])
+    door.cookies.set(PUSH, "here")
+    page = door.get("/inbox/browsers").text
+    assert "data-push-off" in page
+    assert "data-push=" not in page
+    assert 'value="there"' in page
+    assert page.index('value="a-chat"') < page.index("data-push-off")
+    assert not forgets_browser(door.post("/inbox/browsers/remove", data={"id": "there"}))
+    response = door.post("/inbox/browsers/remove", data={"id": "here"})
+    assert response.headers["location"] == "/inbox/browsers"
+    assert forgets_browser(response)
+    assert rpc.of("identity.remove_endpoint") == [("there",), ("here",)]
+
+
+def test_a_linked_chat_is_listed_and_removed_where_browsers_take_no_notices() -> None:
+    rpc, door = open_inbox([HERE | {"id": "a-chat", "channel": "wechat"}], push_public_key="", wechat_token="known")
+    page = door.get("/inbox/browsers").text
+    assert 'value="a-chat"' in page
+    assert "push.js" not in page
+    assert door.post("/inbox/browsers/remove", data={"id": "a-chat"}).status_code == 303
+    assert rpc.of("identity.remove_endpoint") == [("a-chat",)]
+
+
+def test_a_subscription_is_passed_on_and_the_browser_is_known_from_then_on() -> None:
+    rpc, door = open_inbox([])
+    said = new_browser("https://push.example/one").subscription
+    assert door.post("/inbox/browsers", data={"subscription": json.dumps(said)}).status_code == 303
+    assert door.cookies.get(PUSH) == "new"
+    [(_, channel, address, _)] = rpc.of("identity.add_endpoint")
+    assert (channel, address) == ("push", said)
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        "",
+        "[]",
+        "{",
+        "[" * 4_000,
+        "{}",
+        json.dumps({"endpoint": 1}),
+        json.dumps({"endpoint": "http://push.example/"}),
+        json.dumps({"endpoint": "https://inside.example/"}),
+        json.dumps({"endpoint": "https://nowhere.example/"}),
+        json.dumps({"endpoint": "https://push.example/", "more": "x" * 5_000}),
+    ],
+)
+def test_anything_else_is_refused_before_it_is_passed_on(said: str) -> None:
+    rpc, door = open_inbox([])
+    assert door.post("/inbox/browsers", data={"subscription": said}).status_code == 422
+    assert rpc.of("identity.add_endpoint") == []
+
+
+@pytest.mark.parametrize("is_kept", [True, False])
+def test_a_sign_in_takes_the_browser_over_or_forgets_it(is_kept: bool) -> None:
+    session = {"session": "secret", "subject": "sub-1", "max_age": 60}
+    rpc = FakeRpc({"identity.sign_in": session, "identity.keep_endpoint": is_kept})
+    door = make_door(rpc)
+    door.cookies.set(PUSH, "here")
+    response = door.post("/login", data={"username": "wang", "password": "x"})
+    assert response.status_code == 303
+    assert rpc.of("identity.keep_endpoint") == [("secret", "here")]
+    assert door.cookies.get(SESSION) == "secret"
+    assert forgets_browser(response) != is_kept
+
+
+def test_signing_out_ends_the_notices_also_when_the_session_has_expired() -> None:
+    rpc = FakeRpc({"identity.remove_endpoint": None})
+    door = make_door(rpc)
+    door.cookies.set(PUSH, "here")
+    assert forgets_browser(door.post("/logout"))
+    assert rpc.of("identity.remove_endpoint") == [("here",)]
+
+
+def test_only_a_program_tells_which_browsers_are_gone() -> None:
+    rpc = FakeRpc({"identity.remove_gone_endpoints": None})
+    door, gone = make_door(rpc), {"endpoints": ["one"]}
+    path = "/api/v1/contacts/endpoints/gone"
+    assert door.post(path, json=gone, headers=bearer()).status_code == 403
+    assert door.post(path, json=gone, headers=bearer(scope="contacts")).status_code == 204
+    assert rpc.of("identity.remove_gone_endpoints") == [(["one"],)]

@@ -1,0 +1,326 @@
+"""The pages for registering, for the level of the identity check, for one's own data, and for closing the account."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+from urllib.parse import quote
+
+import pytest
+
+from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, SignInRefused, TooManyAttempts
+from gateway.auth.sessions import CLERK
+from gateway.usecases.personal_data_export import MOST_PAGES
+from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.registration import ASSURANCE, FORM, PASSWORD, SESSION, own, registering
+
+NO_NUMBER = InvalidInput([{"pointer": "/id_number", "rule": "format", "value": "id_number"}])
+
+
+APPLICATION = "/oauth/authorize?client_id=web&state=s%2B1"
+NEXT = "next=%2Foauth%2Fauthorize%3Fclient_id%3Dweb%26state%3Ds%252B1"
+LAST_STEP = f"/login/start?next={quote(f'/account/assurance?new=1&{NEXT}', safe='')}"
+
+
+def test_three_steps_lead_to_an_account_and_back_to_where_one_was() -> None:
+    answers = {"begin_registration": "secret", "prove_registration": ["phone"], "register_person": "person-1"}
+    door, rpc = registering(**answers, sign_in=SESSION)
+    response = door.post(f"/register?{NEXT}", data={"phone": "13812345678", "email": ""}, headers=FORM)
+    assert response.headers["location"] == f"/register/codes?by=phone&{NEXT}"
+    assert "HttpOnly" in response.headers["set-cookie"]
+    codes = door.get(response.headers["location"])
+    assert 'id="phone"' in codes.text
+    assert 'id="email"' not in codes.text, "no code was sent by mail"
+    response = door.post(f"/register/codes?by=phone&{NEXT}", data={"phone": "654321"}, headers=FORM)
+    assert response.headers["location"] == f"/register/details?{NEXT}"
+    said = {"name": "张三", "document": "passport", "id_number": "x", "password": f" {PASSWORD} "}
+    response = door.post(f"/register/details?{NEXT}", data=said, headers=FORM)
+    assert response.headers["location"] == LAST_STEP, "this step leads on to the application"
+    assert "onehall_session=browser" in response.headers["set-cookie"]
+    assert rpc.of("identity.begin_registration") == [("", "13812345678", "zh-Hans")]
+    assert rpc.of("identity.register_person") == [("secret", said)], "spaces are part of a password"
+    assert rpc.of("identity.sign_in") == [("person-1", f" {PASSWORD} ", "web", APPLICATION, None, None, None)]
+
+
+def test_who_came_from_nowhere_is_told_that_the_account_is_ready() -> None:
+    door, _ = registering(register_person="person-1", sign_in=SESSION)
+    response = door.post("/register/details", data={"password": PASSWORD}, headers=FORM)
+    last_step = "/account/assurance?new=1&next=%2Fregister%2Fdone"
+    assert response.headers["location"] == f"/login/start?next={quote(last_step, safe='')}"
+    assert door.get("/register/done").status_code == 200
+
+
+def test_who_has_only_a_passport_is_led_to_the_counter() -> None:
+    """The population register has no passports, so its check would be in vain."""
+    passport = {"id_number": None, "documents": [{"kind": "passport", "number": "DEU C01X***47"}]}
+    door, _ = own(get_assurance=ASSURANCE | passport)
+    page = door.get("/account/assurance?new=1&next=/register/done&lang=en").text
+    assert page.index("Bring it to a counter") < page.index('href="/register/done"') < page.index('name="id_number"')
+    door, _ = own(get_assurance=ASSURANCE | {"documents": [{"kind": "id_number", "number": "1101"}]})
+    assert "Bring it to a counter" not in door.get("/account/assurance?lang=en").text
+
+
+def test_the_check_of_the_identity_can_wait() -> None:
+    door, _ = own()
+    assert 'href="/items/birth/apply"' in door.get("/account/assurance?new=1&next=/items/birth/apply").text
+    for known in ({"level": 2}, {"registry": False}):
+        door, _ = own(get_assurance=ASSURANCE | known)
+        passed = door.get("/account/assurance?new=1&next=/items/birth/apply")
+        assert passed.headers["location"] == "/login/start?next=%2Fitems%2Fbirth%2Fapply", "no check is left to do"
+
+
+def test_nobody_is_sent_to_another_site_by_registering() -> None:
+    door, _ = registering(begin_registration="secret", register_person="person-1", sign_in=SESSION)
+    elsewhere = "next=https%3A%2F%2Fevil.example%2F"
+    begun = door.post(f"/register?{elsewhere}", data={"phone": "13812345678"}, headers=FORM)
+    assert begun.headers["location"] == "/register/codes?by=phone"
+    done = door.post(f"/register/details?{elsewhere}", data={"password": PASSWORD}, headers=FORM)
+    assert done.headers["location"].startswith("/login/start")
+
+
+def test_an_account_that_cannot_be_signed_in_to_at_once_is_there_all_the_same() -> None:
+    door, _ = registering(register_person="person-1", sign_in=TooManyAttempts(60))
+    response = door.post(f"/register/details?{NEXT}", data={"password": PASSWORD}, headers=FORM)
+    assert response.headers["location"] == f"/register/done?{NEXT}"
+    assert f'href="/login?{NEXT}"' in door.get(response.headers["location"]).text
+
+
+def test_one_address_is_needed() -> None:
+    door, rpc = registering(begin_registration="secret")
+    response = door.post("/register", data={"phone": " ", "email": ""}, headers=FORM)
+    assert response.status_code == 422
+    assert 'id="phone-fault"' in response.text
+    assert rpc.of("identity.begin_registration") == []
+
+
+def test_where_no_text_message_is_sent_no_phone_is_asked_for() -> None:
+    rpc = FakeRpc({"identity.begin_registration": "secret"})
+    door = make_door(rpc, sms_templates="")
+    assert 'id="phone"' not in door.get("/register").text
+    assert 'id="email-fault"' in door.post("/register", data={}, headers=FORM).text
+    door.post("/register", data={"email": "a@example.org", "phone": "13812345678"}, headers=FORM)
+    assert rpc.of("identity.begin_registration") == [("a@example.org", "", "zh-Hans")]
+
+
+def test_what_is_wrong_is_said_at_its_field_and_no_page_holds_the_password() -> None:
+    faults = [{"pointer": "/id_number", "rule": "format", "value": "id_number"}]
+    door, _ = registering(register_person=InvalidInput(faults))
+    said = {"name": "张三", "id_number": "123", "password": PASSWORD}
+    response = door.post("/register/details", data=said, headers=FORM)
+    assert response.status_code == 422
+    assert 'id="id_number-fault"' in response.text
+    assert 'value="张三"' in response.text
+    assert PASSWORD not in response.text
+
+
+def test_only_the_code_that_is_missing_is_asked_again() -> None:
+    door, _ = registering(prove_registration=["email"])
+    response = door.post("/register/codes?by=phone-email", data={"email": "123456", "phone": "0"}, headers=FORM)
+    assert response.status_code == 422
+    assert 'value="0"' in response.text, "people see what they have mistyped"
+    assert 'id="phone"' in response.text
+    assert 'id="email"' not in response.text
+
+
+@pytest.mark.parametrize("step", ["codes", "codes/again", "details"])
+def test_who_took_too_long_begins_anew(step: str) -> None:
+    over = NotFound("registration")
+    door, _ = registering(prove_registration=over, send_registration_codes=over, register_person=over)
+    response = door.post(f"/register/{step}", data={}, headers=FORM)
+    assert response.headers["location"] == "/register?over=1"
+    assert door.get("/register?over=1").status_code == 200
+
+
+@pytest.mark.parametrize("step", ["codes", "details"])
+def test_no_step_without_the_one_before(step: str) -> None:
+    assert make_door(FakeRpc()).get(f"/register/{step}").headers["location"] == "/register?over=1"
+
+
+def test_who_asks_too_often_is_told_how_long_to_wait() -> None:
+    door, _ = registering(begin_registration=TooManyAttempts(29), send_registration_codes=TooManyAttempts(29))
+    for address in ("/register", "/register/codes/again"):
+        response = door.post(address, data={"email": "a@example.org", "phone": "1"}, headers=FORM)
+        assert response.status_code == 429
+        assert "29" in response.text
+
+
+def test_another_site_registers_nobody() -> None:
+    door, rpc = registering(register_person=None)
+    response = door.post("/register/details", data={}, headers=FORM | {"origin": "https://evil.example"})
+    assert response.status_code == 403
+    assert rpc.of("identity.register_person") == []
+
+
+def test_a_match_leads_back_to_what_wanted_the_level() -> None:
+    door, _ = own(check_registry={"outcome": "match", "level": 2})
+    back = "/account/assurance/registry?next=%2Foauth%2Fauthorize%3Fclient_id%3Dweb&level=2"
+    assert door.post(back, data={}, headers=FORM).headers["location"] == "/oauth/authorize?client_id=web"
+    elsewhere = door.post("/account/assurance/registry?next=https://evil.example/", data={}, headers=FORM)
+    assert elsewhere.headers["location"] == "/login/start?next=%2Faccount%2Fassurance"
+
+
+@pytest.mark.parametrize(
+    ("answer", "status"),
+    [
+        ({"outcome": "no-match", "level": 1}, 422),
+        ({"outcome": "unavailable", "level": 1}, 503),
+        ({"outcome": "limited", "level": 1}, 503),
+        (TooManyAttempts(60), 429),
+        (ServiceUnavailable("registry"), 503),
+        (NO_NUMBER, 422),
+    ],
+)
+def test_what_was_not_confirmed_is_told(answer: Any, status: int) -> None:
+    door, _ = own(check_registry=answer)
+    response = door.post("/account/assurance/registry", data={"id_number": "1"}, headers=FORM)
+    assert response.status_code == status
+    assert 'id="number-fault"' in response.text
+
+
+def test_the_name_is_corrected_where_it_is_checked() -> None:
+    known = ASSURANCE | {"name": "陈小名", "may_correct_name": True}
+    faults = [{"pointer": "/name", "rule": "characters", "value": "text"}, *NO_NUMBER.args[0]]
+    door, rpc = own(get_assurance=known, check_registry=InvalidInput(faults))
+    assert 'value="陈小名"' in door.get("/account/assurance").text
+    response = door.post("/account/assurance/registry", data={"id_number": "1", "name": "陈小明"}, headers=FORM)
+    assert [call[0] for call in rpc.of("identity.check_registry")] == ["1"]
+    assert rpc.of("identity.check_registry")[0][-1] == "陈小明"
+    for part in ('id="name-fault"', 'id="number-fault"', 'value="陈小明"', 'value="1"'):
+        assert part in response.text
+
+
+def test_the_step_that_is_done_leads_on() -> None:
+    door, _ = own(get_assurance=ASSURANCE | {"level": 2})
+    text = door.get("/account/assurance?level=2&next=%2Foauth%2Fauthorize%3Fx%3D1", headers=FORM).text
+    assert 'href="/oauth/authorize?x=1"' in text
+
+
+def test_my_data_is_a_file_that_nobody_keeps() -> None:
+    door, rpc = own(get_personal_data={"account": {"name": "张三"}})
+    rpc.answers |= {
+        "cases.list_own_waiting": [{"item": "newborn-social-card"}],
+        "cases.list_own_drafts": [{"id": "d"}],
+        "cases.list_own_cases": {"items": [{"number": "a"}, {"number": "b"}], "next": None},
+        "rating.list_own_ratings": {"b": {"score": 5}},
+        "notify.list_inbox": {"items": [{"id": "1"}], "next": "more"},
+        "rating.list_written": {"items": [{"id": "m"}], "next": None},
+        "notify.get_preferences": {"locale": "en"},
+    }
+    response = door.get("/account/data.json")
+    assert response.headers["content-disposition"] == 'attachment; filename="onehall.json"'
+    assert "no-store" in response.headers["cache-control"]
+    data = json.loads(response.text)
+    assert data["account"] == {"name": "张三"}
+    assert [case["rating"] for case in data["cases"]["items"]] == [None, {"score": 5}]
+    assert len(data["messages"]["items"]) == MOST_PAGES
+    assert data["messages"]["next"] == "more", "the file says that there are more messages"
+    assert data["drafts"] == [{"id": "d"}]
+    assert data["written_messages"]["items"] == [{"id": "m"}]
+    assert data["preferences"] == {"locale": "en"}
+
+
+def test_half_a_file_is_none() -> None:
+    door, rpc = own(get_personal_data={})
+    rpc.answers |= {
+        "cases.list_own_cases": {"items": [], "next": None},
+        "cases.list_own_waiting": [],
+        "cases.list_own_drafts": [],
+    }
+    rpc.answers["notify.get_preferences"] = {}
+    rpc.answers["notify.list_inbox"] = ServiceUnavailable("notify")
+    assert door.get("/account/data.json", headers=FORM).status_code == 503
+
+
+def test_an_account_is_closed_by_whoever_is_sure_and_has_the_password() -> None:
+    door, rpc = own(close_account=None)
+    rpc.answers["cases.discard_own_drafts"] = ServiceUnavailable("cases")
+    rpc.answers["cases.list_by_state"] = ServiceUnavailable("cases")
+    door.cookies.set("onehall_hall", "h-1")
+    assert door.post("/account/close", data={"password": PASSWORD}, headers=FORM).status_code == 422
+    assert rpc.of("identity.close_account") == []
+    response = door.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
+    assert response.headers["location"] == "/account-closed"
+    assert rpc.of("identity.close_account") == [(PASSWORD,)]
+    assert rpc.of("cases.discard_own_drafts") == [()], "the account is closed even if another service does not answer"
+    ended = [each for each in response.headers.get_list("set-cookie") if "Max-Age=0" in each]
+    assert {each.partition("=")[0] for each in ended} == {"onehall_web", "onehall_session", "onehall_hall"}
+    assert make_door(FakeRpc()).get("/account-closed").status_code == 200
+
+
+def test_who_closes_an_account_reads_what_becomes_of_each_open_matter() -> None:
+    door, rpc = own()
+    asked = {"kind": "correct", "item_name": {"en": "Permit"}, "on": "2027-01-06", "number": "1", "missing": []}
+    begun = {"kind": "draft", "item_name": {"en": "Card"}, "on": None, "draft": "d"}
+    decided = {"number": "2", "item_name": {"en": "Licence"}}
+    rpc.answers["cases.list_by_state"] = {"waiting": [asked, begun], "under_way": {"items": [decided]}, "done": {}}
+    page = door.get("/account/close?lang=en").text
+    for address, becomes in (
+        ("/cases/1/correct", "your application will end after Wednesday, 6 January 2027"),
+        ("/drafts/d", "We will delete it with your account"),
+        ("/cases/2", "The department will continue with your application"),
+    ):
+        assert becomes in page.partition(f'href="{address}"')[2].partition("</li>")[0]
+
+
+def test_a_wrong_password_closes_nothing() -> None:
+    door, rpc = own(close_account=SignInRefused())
+    rpc.answers["cases.list_by_state"] = ServiceUnavailable("cases")
+    response = door.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
+    assert response.status_code == 422
+    assert PASSWORD not in response.text
+
+
+@pytest.mark.parametrize("page", ["/account/assurance", "/account/data", "/account/data.json", "/account/close"])
+def test_a_page_about_me_is_for_me(page: str) -> None:
+    response = make_door(FakeRpc()).get(page, headers=FORM)
+    assert response.status_code == 303
+    assert response.headers["location"].startswith("/login/start?next=%2Faccount")
+
+
+def at_hall(answer: Any, roles: tuple[str, ...] = ("clerk",)) -> tuple[Door, FakeRpc]:
+    session = web_session(roles=list(roles)) | {"client": "hall"}
+    rpc = FakeRpc({"identity.get_web_session": session, "identity.raise_assurance": answer})
+    door = make_door(rpc)
+    door.cookies.set(CLERK, "secret")
+    return door, rpc
+
+
+CARD = {"username": "zhang", "id_number": "110101189101010010"}
+
+
+def test_a_clerk_says_that_they_have_seen_the_card() -> None:
+    door, rpc = at_hall({"name": "张*", "level": 3})
+    response = door.post("/hall/assurance", data=CARD, headers=FORM)
+    assert response.status_code == 200
+    assert "张*" in response.text
+    assert CARD["id_number"] not in response.text
+    assert rpc.of("identity.raise_assurance") == [("zhang", CARD["id_number"], None, None)]
+
+
+@pytest.mark.parametrize(
+    ("answer", "status", "field"),
+    [
+        (NotFound("person"), 404, "username"),
+        (InvalidInput([{"pointer": "/id_number", "rule": "unique", "value": None}]), 422, "id_number"),
+        (InvalidInput([{"pointer": "/id_number", "rule": "format", "value": "id_number"}]), 422, "id_number"),
+        (InvalidInput([{"pointer": "/name", "rule": "required", "value": None}]), 422, "name"),
+        (InvalidInput([{"pointer": "/name", "rule": "same", "value": "account"}]), 422, "name"),
+        (TooManyAttempts(600), 429, "id_number"),
+    ],
+)
+def test_what_the_clerk_got_wrong_is_said_and_not_shown_again(answer: Any, status: int, field: str) -> None:
+    door, _ = at_hall(answer)
+    response = door.post("/hall/assurance", data=CARD, headers=FORM)
+    assert response.status_code == status
+    assert f'id="{field}-fault"' in response.text
+    assert CARD["id_number"] not in response.text
+
+
+def test_nobody_else_says_that() -> None:
+    door, rpc = at_hall({"name": "", "level": 3}, roles=("officer",))
+    for response in (
+        door.get("/hall/assurance", headers=FORM),
+        door.post("/hall/assurance", data=CARD, headers=FORM),
+    ):
+        assert response.status_code == 403
+    assert rpc.of("identity.raise_assurance") == []

@@ -1,0 +1,188 @@
+"""The pages of operators and auditors, and the page on which a citizen reports an access to their data: what they show,
+send on, and refuse."""
+
+from __future__ import annotations
+
+import pytest
+
+from contracts.errors import InvalidInput, NotFound, NotPermitted, SignInTooOld, TooManyAttempts, UsernameTaken
+from gateway.i18n import CATALOGUES
+from gateway.pages.account.access_log import change_in_words
+from tests.support.gateway.fakes import BASE, FakeRpc, make_door
+from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POSTED, at
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans", "zh-Hant"])
+@pytest.mark.parametrize(
+    ("role", "address"),
+    [
+        ("operator", "/operator/staff"),
+        ("operator", "/operator/staff/new"),
+        ("operator", f"/operator/staff/{ID}"),
+        ("auditor", "/auditor/"),
+        ("auditor", "/auditor/staff"),
+        ("auditor", "/auditor/accounts"),
+        ("auditor", "/auditor/reports"),
+        ("auditor", "/auditor/reports?state=answered"),
+        ("auditor", f"/auditor/reports/{ID}"),
+        (None, "/account/access-log"),
+        (None, f"/account/access-log/{ID}/report"),
+    ],
+)
+def test_every_page_is_shown_in_every_language_and_nothing_of_it_is_markup(role, address, language):
+    _, door = at(role)
+    response = door.get(address, headers={"Accept": "text/html", "Accept-Language": language})
+    assert response.status_code == 200
+    assert "<b>王五" not in response.text
+    assert "<script>I know" not in response.text
+
+
+@pytest.mark.parametrize("address", ["/operator/staff", "/operator/staff/new", f"/operator/staff/{ID}"])
+def test_operators_choose_among_all_departments_though_the_catalogue_has_many_pages(address):
+    rpc, door = at("operator")
+    offered = [
+        {"code": "civil-affairs", "name": None, "count": 900},
+        {"code": "x-1", "name": {"zh-Hans": "档案馆", "zh-Hant": "檔案館"}, "count": 1},
+    ]
+    rpc.answers["cases.list_items"] = {"items": [], "next": "more", "facets": {"department": offered}}
+    shown = door.get(address, headers=PAGE).text
+    assert 'value="civil-affairs"' in shown
+    assert 'value="x-1"' in shown
+    assert "档案馆" in shown
+
+
+@pytest.mark.parametrize(
+    ("address", "form", "call", "arguments"),
+    [
+        ("grant", {"roles": ["clerk"], "hall": " civic-centre "}, "grant_role", (["clerk"], None, "civic-centre")),
+        ("revoke", {"roles": ["officer"]}, "revoke_role", (["officer"],)),
+        ("disable", {}, "disable_account", ()),
+        ("enable", {}, "enable_account", ()),
+        ("reset-factors", {}, "reset_factors", ()),
+    ],
+)
+def test_a_change_is_made_by_this_browsers_session(address, form, call, arguments):
+    rpc, door = at("operator")
+    response = door.post(f"/operator/staff/{ID}/{address}", data=form, headers=POSTED)
+    assert (response.status_code, response.headers["location"]) == (303, f"/operator/staff/{ID}?done=1")
+    assert rpc.of(f"identity.{call}") == [("s-1", ID, *arguments)]
+
+
+def test_what_is_no_change_is_not_found():
+    rpc, door = at("operator")
+    assert door.post(f"/operator/staff/{ID}/delete", headers=POSTED).status_code == 404
+    assert not [name for name, _, _ in rpc.calls if name.startswith("identity.") and "staff" in name]
+
+
+def test_an_old_sign_in_is_asked_for_anew_before_anything_is_typed():
+    _, door = at("operator", get_staff_member=SignInTooOld(), get_operator=SignInTooOld())
+    for address in (f"/operator/staff/{ID}", "/operator/staff/new"):
+        response = door.get(address, headers=PAGE)
+        assert response.status_code == 303
+        assert "fresh=true" in response.headers["location"]
+
+
+def test_a_fault_stands_at_the_field_of_its_form():
+    fault = InvalidInput([{"pointer": "/roles", "rule": "alone", "value": "auditor"}])
+    _, door = at("operator", grant_role=fault)
+    response = door.post(f"/operator/staff/{ID}/grant", data={"roles": ["auditor"]}, headers=POSTED)
+    assert response.status_code == 422
+    assert 'href="#grant-roles"' in response.text
+    assert 'id="grant-roles-fault"' in response.text
+
+
+def test_a_fault_names_roles_as_people_do():
+    fault = InvalidInput([{"pointer": "/roles", "rule": "needsRole", "value": ["officer"]}])
+    _, door = at("operator", grant_role=fault)
+    posted = POSTED | {"Accept-Language": "zh-Hans"}
+    page = door.post(f"/operator/staff/{ID}/grant", data={"roles": ["supervisor"]}, headers=posted).text
+    assert "审批人员。" in page
+    assert "主管人员" in page
+
+
+def test_the_link_of_a_new_member_is_on_the_page_and_in_no_address():
+    rpc, door = at("operator")
+    form = {"username": "wang", "name": "王五", "email": "w@example.org", "roles": ["clerk"], "hall": "h"}
+    response = door.post("/operator/staff/new", data=form, headers=POSTED)
+    assert response.status_code == 200
+    assert f"{BASE}/recover/link/the-code" in response.text
+    assert rpc.of("identity.add_staff_member") == [("s-1", form | {"department": ""})]
+
+
+@pytest.mark.parametrize(
+    ("error", "status"),
+    [
+        (UsernameTaken("wang"), 409),
+        (TooManyAttempts(60), 429),
+        (InvalidInput([{"pointer": "/email", "rule": "format", "value": "email"}]), 422),
+    ],
+)
+def test_what_is_refused_keeps_what_was_typed(error, status):
+    _, door = at("operator", add_staff_member=error)
+    response = door.post("/operator/staff/new", data={"username": "wang", "name": "王五"}, headers=POSTED)
+    assert response.status_code == status
+    assert 'value="王五"' in response.text
+
+
+def test_an_account_is_found_by_a_name_that_is_in_no_address():
+    _, door = at("operator")
+    response = door.post("/operator/staff/find", data={"username": "wang"}, headers=POSTED)
+    assert response.headers["location"] == f"/operator/staff/{ID}"
+    _, door = at("operator", find_staff_member=NotFound("account"))
+    assert door.post("/operator/staff/find", data={"username": "nobody"}, headers=POSTED).status_code == 404
+
+
+@pytest.mark.parametrize("address", ["/operator/staff", f"/operator/staff/{ID}", "/auditor/", "/auditor/reports"])
+def test_the_service_says_who_may(address):
+    refused = dict.fromkeys(("list_staff", "get_staff_member", "get_audit_overview", "list_look_reports"))
+    _, door = at(None, **{name: NotPermitted("x") for name in refused})
+    assert door.get(address, headers=PAGE).status_code == 403
+
+
+@pytest.mark.parametrize("address", ["/operator/staff", "/auditor/", f"/account/access-log/{ID}/report"])
+def test_who_is_not_signed_in_signs_in_first(address):
+    door = make_door(FakeRpc({}))
+    assert "/login/start" in door.get(address, headers=PAGE).headers["location"]
+
+
+def test_a_chain_that_is_broken_is_said_to_be():
+    broken = OVERVIEW | {"chain": CHAIN | {"checked": {"at": AT, "position": 3, "fault": "entry 3 is missing"}}}
+    _, door = at("auditor", get_audit_overview=broken)
+    text = door.get("/auditor/", headers=PAGE).text
+    assert "entry 3 is missing" in text
+    assert "Entries are missing or were changed" in text
+
+
+def test_a_report_is_sent_and_answered():
+    rpc, door = at(None)
+    response = door.post(f"/account/access-log/{ID}/report", data={"reason": " I know nobody "}, headers=POSTED)
+    assert response.status_code == 303
+    assert rpc.of("identity.report_look") == [(ID, "I know nobody")]
+    rpc, door = at("auditor")
+    response = door.post(f"/auditor/reports/{ID}", data={"answer": "It was an error."}, headers=POSTED)
+    assert response.status_code == 303
+    assert rpc.of("identity.answer_look_report") == [(ID, "It was an error.")]
+
+
+@pytest.mark.parametrize(
+    ("error", "status"),
+    [(InvalidInput([{"pointer": "/reason", "rule": "minLength", "value": 10}]), 422), (TooManyAttempts(7200), 429)],
+)
+def test_a_report_that_is_refused_keeps_what_was_typed(error, status):
+    _, door = at(None, report_look=error)
+    response = door.post(f"/account/access-log/{ID}/report", data={"reason": "short"}, headers=POSTED)
+    assert response.status_code == status
+    assert ">short</textarea>" in response.text
+
+
+@pytest.mark.parametrize(
+    ("detail", "says"),
+    [
+        ("granted clerk,officer civil-affairs", "Now works as: clerk, officer, Civil Affairs"),
+        ("revoked clerk civil-affairs", "Some roles removed, still works as: clerk, Civil Affairs"),
+        ("revoked - -", "No roles any more"),
+        ("revoked", "No roles any more"),
+    ],
+)
+def test_a_change_of_staff_says_what_is_left(detail: str, says: str) -> None:
+    assert change_in_words(CATALOGUES["en"], detail) == says

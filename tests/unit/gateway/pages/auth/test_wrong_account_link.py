@@ -1,0 +1,92 @@
+"""Relatives share a device. A link in somebody's mail opens a page that says who is signed in, and lets the other
+person sign in."""
+
+from __future__ import annotations
+
+import re
+from html import unescape
+
+import pytest
+
+from contracts.errors import NotFound, NotPermitted
+from gateway.rpc.calls import InternalError
+from tests.support.gateway.fakes import FakeRpc, make_door, web_session
+from tests.support.gateway.sessions import MANDATE, acting_for, signed_in
+
+PAGE = {"Accept": "text/html", "Accept-Language": "en"}
+SIGN_IN = re.compile(r'href="(/[\w/]*login[^"]*)"[^>]*>Sign in with another account')
+
+
+def offered(text: str) -> str | None:
+    found = SIGN_IN.search(text)
+    return unescape(found[1]) if found else None
+
+
+@pytest.mark.parametrize(
+    ("address", "call"),
+    [
+        ("/cases/OH-7", "cases.get_case_file"),
+        ("/messages/abcd-efgh", "rating.get_message"),
+        ("/drafts/5e8f3a52-57f5-4cf5-a0d8-8f7e0f0bb2d1", "cases.get_draft"),
+        ("/documents/f-1", "cases.get_attachment"),
+    ],
+)
+def test_a_page_that_one_may_not_see_leads_whoever_may_to_it(address: str, call: str) -> None:
+    rpc, door = signed_in({call: NotFound("draft" if "draft" in address else "case", "x")})
+    page = door.get(address, headers=PAGE)
+    assert page.status_code == 404
+    assert f"You are signed in as {web_session()['name']}." in page.text
+    assert offered(page.text) == f"/login/start?next={address.replace('/', '%2F')}&fresh=true"
+    assert len(rpc.of("identity.get_web_session")) == 1
+
+
+def test_a_guardian_opens_the_link_in_a_mail_about_a_childs_case() -> None:
+    child = MANDATE | {"id": "m-7", "kind": "guardianship", "name": "李华", "item": None, "number": None}
+    useless = [child | {"id": "m-8", "status": "ended"}, child | {"id": "m-9", "number": "OH-8"}]
+    answers = {
+        "cases.get_case_file": NotFound("case", "OH-7"),
+        "identity.list_mandates": {"received": [child, *useless], "given": []},
+        "identity.get_acting": acting_for(),
+    }
+    rpc, door = signed_in(answers)
+    page = door.get("/cases/OH-7", headers=PAGE).text
+    (address,) = re.findall(r'action="(/account/mandates/[^"]*/act[^"]*)"', page)
+    assert "Open for 李华" in page
+    assert door.post(address).headers["location"] == "/cases/OH-7"
+    assert "Open for" not in door.get("/cases/OH-7", headers=PAGE).text, "it is not this child's case"
+    assert [actor.subject for name, _, actor in rpc.calls if actor and name == "cases.get_case_file"][-1] == "principal"
+    assert door.post("/account/mandates/m-7/act?next=//other.example/cases/").headers["location"].startswith("/items/")
+
+
+def test_staffs_pages_lead_them_to_their_own_account() -> None:
+    _, door = signed_in({"cases.list_work": NotPermitted("list_work")})
+    page = door.get("/work", headers=PAGE)
+    assert page.status_code == 403
+    assert offered(page.text) == "/login/start?next=%2Fwork&fresh=true"
+
+
+@pytest.mark.attack("a link in a message tells whoever opens it that a case exists")
+def test_an_address_that_never_was_says_the_same() -> None:
+    _, door = signed_in({"cases.get_case_file": NotFound("case", "x")})
+    texts = [door.get(address, headers=PAGE).text for address in ("/cases/OH-7", "/cases/OH-7/nothing")]
+    said = [re.sub(r"<[^>]*>", "", text.partition("<h1")[2].partition("</main>")[0]) for text in texts]
+    assert said[0] == said[1]
+
+
+def test_while_nobody_can_say_who_it_is_the_page_has_no_name() -> None:
+    rpc, door = signed_in({})
+    rpc.answers["identity.get_web_session"] = InternalError("identity.get_web_session")
+    page = door.get("/cases/OH-7/nothing", headers=PAGE)
+    assert page.status_code == 404
+    assert "You are signed in as" not in page.text
+    assert offered(page.text)
+
+
+@pytest.mark.parametrize("address", ["/kiosk/cases/OH-7", "/hall/visit/cases/OH-7"])
+def test_where_people_share_the_device_nobody_is_named(address: str) -> None:
+    door = make_door(FakeRpc({}))
+    for cookie in ("onehall_kiosk", "onehall_visit"):
+        door.cookies.set(cookie, "s")
+    page = door.get(f"{address}/nothing", headers=PAGE)
+    assert page.status_code == 404
+    assert offered(page.text) is None

@@ -1,0 +1,93 @@
+"""The officer's page asks for what is granted. A wrong answer is named at its field, and nothing that was typed is
+lost."""
+
+from __future__ import annotations
+
+import re
+
+from contracts.errors import Fault, InvalidInput
+from gateway.i18n import CATALOGUES
+from tests.support.gateway.fakes import CASE, FILE, ITEM
+from tests.support.gateway.results import NUMBER, RESULT, SUM, VERIFIED
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
+
+say = CATALOGUES["en"]
+
+
+def field(title: str, **schema: object) -> dict[str, object]:
+    return {"x-title": {"en": title, "zh-Hans": title, "zh-Hant": title}, "type": "string", "maxLength": 20} | schema
+
+
+GRANTED = {
+    "required": ["amount"],
+    "properties": {
+        "amount": field("Refunded amount", pattern="^[0-9.]+$", examples=["6123.40"]),
+        "is_final": field("Final", type="boolean"),
+        "notice": field("Number of the notice", **{"x-number": "N{count}"}),
+    },
+}
+ITEM_WITH_SUM = ITEM | {"result": {"name": ITEM["name"], "electronic": True, "granted": GRANTED}}
+DECIDED = {"item": ITEM_WITH_SUM, "case": CASE | {"status": "accepted"}, "actions": ["approve", "refuse"]}
+TYPED = {"_version": "1", "_granted": "1 is_final", "granted.amount": "much <b>", "granted.is_final": "true"}
+
+
+def test_what_is_granted_stands_beside_the_decision() -> None:
+    rpc, door = staff(file=DECIDED)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert 'name="granted.amount"' in page
+    assert "Number of the notice" not in page, "the platform gives the number"
+    mark = re.search(r'name="_granted" value="([^"]*)"', page)
+    assert mark
+    door.post(SENT_TO, data=TYPED | {"_granted": mark[1], "action": "approve"})
+    assert rpc.of("cases.act_on_case")[-1][4] == {"granted": {"amount": "much <b>", "is_final": True}}
+
+
+def test_a_fault_is_at_its_field_and_the_answer_is_kept() -> None:
+    fault = Fault(pointer="/granted/amount", rule="pattern", value="^[0-9.]+$")
+    _, door = staff(file=DECIDED, act_on_case=InvalidInput([fault]))
+    answer = door.post(SENT_TO, data=TYPED | {"action": "approve", "note": "All paid"}, headers=ENGLISH)
+    assert answer.status_code == 422
+    page = answer.text
+    assert '<a href="#granted.amount">' in page
+    assert say("form.like", example="6123.40") in page
+    assert 'value="much &lt;b&gt;"' in page
+    assert re.search(r'name="granted.is_final" type="radio" value="true" checked', page)
+    assert "All paid</textarea>" in page
+
+
+def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_it() -> None:
+    file = DECIDED | {"granted_before": {"amount": "6123.40", "is_final": False, "notice": "N7"}}
+    fault = Fault(pointer="/granted/amount", rule="required", value=True)
+    _, door = staff(file=file, act_on_case=InvalidInput([fault]))
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert 'value="6123.40"' in page
+    assert re.search(r'name="granted.is_final" type="radio" value="false" checked', page)
+    assert "granted.notice" not in page
+    emptied = door.post(SENT_TO, data=TYPED | {"action": "approve", "granted.amount": ""}, headers=ENGLISH)
+    assert 'value="6123.40"' not in emptied.text
+
+
+def test_a_page_from_before_an_upgrade_sends_nothing_of_it() -> None:
+    rpc, door = staff(file=DECIDED)
+    door.post(SENT_TO, data={"_version": "1", "_with_photo": "1", "action": "approve"})
+    assert rpc.of("cases.act_on_case")[-1][4] == {"with_photo": True}
+
+
+def test_what_was_granted_is_on_the_pages_of_the_result_as_text() -> None:
+    answers = {
+        "cases.get_result": RESULT | {"renewable_from": None, "may_renew": False},
+        "cases.get_certificate": RESULT | {"renewable_from": None, "may_renew": False},
+        "cases.list_certificates": {"items": [RESULT | {"may_renew": False}], "next": None, "to_fetch": []},
+        "cases.get_verification": VERIFIED,
+    }
+    file = FILE | {"result": {"form": "certificate", "decision": "approved", "status": "valid", "granted": [SUM]}}
+    _, door = signed_in(answers | {"cases.get_case_file": file})
+    for address in ("/cases/OH-1", "/cases/OH-1/result", f"/certificates/{NUMBER}", "/certificates"):
+        page = door.get(address, headers=ENGLISH).text
+        assert "Refunded amount" in page, address
+        assert "6123.40 &lt;b&gt;" in page, address
+    assert "Refunded amount" not in door.get("/verify/2345", headers=ENGLISH).text
+    answers["cases.get_verification"] = VERIFIED | {"fields": [SUM]}
+    _, door = signed_in(answers)
+    assert "6123.40 &lt;b&gt;" in door.get("/verify/2345", headers=ENGLISH).text

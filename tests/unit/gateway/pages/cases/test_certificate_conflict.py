@@ -1,0 +1,78 @@
+"""An officer who approves an older application is asked which certificate is to be valid."""
+
+from __future__ import annotations
+
+import pytest
+
+from contracts.errors import Fault, InvalidInput
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.cases.next_step import Shown, next_step
+from tests.support.gateway.fakes import CASE, FILE, ITEM
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
+
+say = CATALOGUES["en"]
+PERMIT = {"name": ITEM["name"], "electronic": True, "replaces_by": ["id_number"]}
+OFFERED = {"item": ITEM | {"documents": [], "result": PERMIT}, "case": CASE | {"status": "accepted"}}
+ADDRESS = {"title": dict.fromkeys(LANGUAGES, "Address"), "format": None, "labels": {}}
+NEWER = {
+    "number": "OH-2",
+    "submitted_at": "2026-03-05T02:00:00+00:00",
+    "answers": [ADDRESS | {"here": "<Old Street>", "there": "New Street"}],
+}
+
+
+def test_the_page_asks_and_says_what_differs() -> None:
+    asked = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
+    rpc, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked, get_newer_certificate=NEWER)
+    assert 'name="newer" value="ask"' in door.get(PAGE, headers=ENGLISH).text
+    posted = {"next": "approve", "_version": "1", "newer": "ask", "note": "fine"}
+    page = door.post(SENT_TO, data=posted, headers=ENGLISH)
+    assert page.status_code == 422
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "fine", None, {"newer": "ask"}, [1])]
+    for shown in (say("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
+        assert shown in page.text
+    assert 'name="next" value="approve"' in page.text
+    assert 'name="newer" value="ask"' not in page.text
+
+
+@pytest.mark.parametrize("may_replace", [True, False])
+def test_who_has_reopened_the_case_alone_is_not_offered_to_replace(may_replace: bool) -> None:
+    asked = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
+    newer = NEWER | {"may_replace": may_replace}
+    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked, get_newer_certificate=newer)
+    page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    assert ('value="replace"' in page, say("rule.reopenedAlone") in page) == (may_replace, not may_replace)
+
+
+def test_the_page_asks_before_a_certificate_is_shortened() -> None:
+    asked = InvalidInput([Fault(pointer="/newer", rule="shorter", value="2031-12-27")])
+    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked)
+    page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    for shown in (say("shorter.title"), "27 December 2031", 'name="newer" value="keep"', 'name="next" value="approve"'):
+        assert shown in page
+
+
+@pytest.mark.parametrize("choice", ["keep", "replace"])
+def test_the_choice_goes_with_the_approval(choice: str) -> None:
+    rpc, door = staff(file=OFFERED)
+    assert door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": choice}).status_code == 303
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, {"newer": choice}, [1])]
+
+
+@pytest.mark.parametrize(("status", "text"), [("valid", "next.result-online"), ("superseded", "next.replaced")])
+def test_the_applicant_reads_that_a_newer_certificate_is_valid_instead(status: str, text: str) -> None:
+    approved = CASE | {"status": "closed", "decision": "approved"}
+    result = {"form": "certificate", "decision": "approved", "status": status}
+    step = next_step(Shown(FILE | OFFERED | {"case": approved, "result": result}, [], [], can_rate=False, say=say))
+    assert step is not None
+    assert step.text == say(text, name=ITEM["name"]["en"])
+
+
+def test_staff_read_what_a_part_of_a_joint_case_has_lost() -> None:
+    lost = {"item": "birth", "item_name": dict.fromkeys(LANGUAGES, "Registration of birth")}
+    part = {"item": "card", "item_name": ITEM["name"], "state": "accepted", "number": "OH-1", "department": "a"}
+    joint = {"number": "OH-9", "item_name": ITEM["name"], "parts": [part | {"because": [lost]}]}
+    _, door = staff(file=OFFERED | {"joint": joint, "actions": ["refuse"], "decisions": ["accept_and_approve"]})
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert say("lost-basis.title", names="Registration of birth") in page
+    assert 'value="accept_and_approve"' not in page

@@ -1,0 +1,150 @@
+"""The page of what was sent about a case."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from gateway.i18n import CATALOGUES
+from tests.support.gateway.fakes import BASE, CASE, FakeRpc, make_door, web_session
+
+HTML = {"Accept": "text/html"}
+
+
+def sent(**facts: Any) -> dict[str, Any]:
+    """Return one message as `notify` describes it."""
+    return {
+        "id": "1",
+        "at": "2026-11-01T02:03:04Z",
+        "event": "case.submitted",
+        "event_id": "a",
+        "channel": "mail",
+        "status": "sent",
+        "reason": None,
+        "attempts": 1,
+        "sent_at": "2026-11-01T02:03:05Z",
+        "next_try": None,
+    } | facts
+
+
+def page(*messages: dict[str, Any], language: str = "en", **claims: Any) -> str:
+    case = CASE if "roles" in claims else CASE | {"applicant": "sub-1"}
+    known = {"cases.get_case": case, "notify.list_deliveries": {"items": list(messages)}}
+    door = make_door(FakeRpc({"identity.get_web_session": web_session(**claims), **known}))
+    door.cookies.set("onehall_web", "w-1")
+    return (
+        door.get(f"/cases/{CASE['number']}/messages", headers=HTML | {"Accept-Language": language})
+        .raise_for_status()
+        .text
+    )
+
+
+def test_the_ways_of_one_event_stand_together_and_the_newest_first() -> None:
+    shown = page(
+        sent(event="case.accepted", event_id="b", at="2026-11-02T02:03:04Z"),
+        sent(),
+        sent(channel="inbox", at="2026-11-01T02:00:00Z"),
+    )
+    assert shown.count('class="oh-message"') == 2
+    accepted, submitted = (CATALOGUES["en"](f"event.case.{name}") for name in ("accepted", "submitted"))
+    assert shown.index(accepted) < shown.index(submitted) < shown.index("In the inbox") < shown.rindex("By email")
+
+
+@pytest.mark.parametrize(
+    ("facts", "says", "offers"),
+    [
+        ({"status": "waiting", "attempts": 0, "next_try": "2026-11-01T02:03:04Z"}, "being sent now", False),
+        (
+            {"status": "waiting", "reason": "deferred 451", "next_try": "2026-11-01T03:00:00Z"},
+            "we will try again",
+            False,
+        ),
+        (
+            {"status": "waiting", "reason": "night", "next_try": "2026-11-02T00:00:00Z"},
+            "do not disturb people at night",
+            False,
+        ),
+        ({"status": "failed", "reason": "refused 550"}, "refuses our messages", True),
+        ({"status": "failed", "reason": "no-address"}, "no confirmed email", True),
+        ({"status": "failed", "reason": "fault"}, "We could not send it", False),
+    ],
+)
+def test_what_did_not_arrive_says_why_and_what_to_do(facts: dict[str, Any], says: str, offers: bool) -> None:
+    shown = page(sent(sent_at=None, **facts))
+    assert says in shown
+    assert ("/account/security/address/mail" in shown) == offers
+    assert "/account/security/address/mail" not in page(sent(sent_at=None, **facts), roles=["officer"])
+
+
+@pytest.mark.parametrize(
+    ("language", "sent_says", "delivered_says"),
+    [
+        ("en", "By text message: sent 1 Nov 2026 10:03", " and delivered"),
+        ("zh-Hans", "10:03 已发出", "，并已送达"),
+        ("zh-Hant", "10:03 已發出", "，並已送達"),
+    ],
+)
+def test_what_has_arrived_reads_differently_from_what_was_only_sent(
+    language: str, sent_says: str, delivered_says: str
+) -> None:
+    shown = {status: page(sent(channel="sms", status=status), language=language) for status in ("sent", "delivered")}
+    assert all(sent_says in text for text in shown.values())
+    assert (delivered_says in shown["sent"], delivered_says in shown["delivered"]) == (False, True)
+    assert delivered_says not in page(sent(channel="inbox"), language=language)
+
+
+def test_a_case_of_which_nothing_was_told_says_so() -> None:
+    assert CATALOGUES["en"]("messages.none") in page()
+
+
+def test_a_text_message_that_did_not_arrive_leads_to_the_phone_number() -> None:
+    shown = page(sent(sent_at=None, channel="sms", status="failed", reason="refused 0x0B"))
+    assert "/account/security/address/sms" in shown
+    assert "/account/security/address/mail" not in shown
+
+
+@pytest.mark.parametrize(
+    ("event", "channel", "says"),
+    [
+        ("code.issued", "code-sms", "By text message"),
+        ("account.security-changed", "notice-mail", "By email"),
+        ("digest", "digest-mail", "By email"),
+        ("case.escalated", "staff-robots", "In the department&#39;s group chat"),
+    ],
+)
+def test_operators_read_in_words_what_was_given_up(event: str, channel: str, says: str) -> None:
+    given_up = sent(event=event, channel=channel, status="failed", reason="refused 550") | {"number": None}
+    known = {"identity.get_web_session": web_session(roles=["operator"]), "notify.list_given_up": {"items": [given_up]}}
+    door = make_door(FakeRpc(known))
+    door.cookies.set("onehall_web", "w-1")
+    shown = door.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
+    assert CATALOGUES["en"].office_word("event", event) in shown
+    assert says in shown
+    assert event not in shown
+    assert channel not in shown
+
+
+def test_operators_read_which_text_a_provider_refuses() -> None:
+    refused = {"provider": "tencent", "text": "1110", "event": "code.issued", "reason": "FailedOperation.X"}
+    known = {
+        "identity.get_web_session": web_session(roles=["operator"]),
+        "notify.list_given_up": {"items": [], "texts": [refused | {"at": "2026-11-01T02:03:04Z"}]},
+    }
+    door = make_door(FakeRpc(known))
+    door.cookies.set("onehall_web", "w-1")
+    shown = door.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
+    for words in ("1110 at tencent", "One-time code", "FailedOperation.X"):
+        assert words in shown
+
+
+@pytest.mark.parametrize(("version", "published"), [("7", [7]), ("", [None]), ("seven", []), ("9" * 20, [])])
+def test_only_a_version_that_can_be_one_is_published(version: str, published: list[int | None]) -> None:
+    rpc = FakeRpc({"identity.get_web_session": web_session(roles=["operator"]), "notify.publish_text": None})
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    answer = door.post(
+        "/operator/texts/case.accepted", data={"do": "publish", "version": version}, headers=HTML | {"Origin": BASE}
+    )
+    assert answer.status_code == (303 if published else 404)
+    assert [asked[-1] for asked in rpc.of("notify.publish_text")] == published

@@ -1,0 +1,177 @@
+"""The page of a joint case: the state of each part, and what the applicant can do."""
+
+from __future__ import annotations
+
+import pytest
+
+from contracts.errors import ActionNotAllowed, InvalidInput, NotFiledHere
+from gateway.pages.cases.case_lists import groups_of
+from tests.support.gateway.applicant_client import KEY, KeptDraft, submit
+from tests.support.gateway.channels import visiting
+from tests.support.gateway.fakes import ACCOUNT, CASE, ITEM, NAME, documents_of
+from tests.support.gateway.joint_cases import HELD, JOINT, PART
+from tests.support.gateway.sessions import signed_in
+
+EN = {"Accept-Language": "en"}
+FILLED = {"full_name": "张三", "ground": "home"}
+
+
+def test_each_part_says_where_it_is_and_why_it_has_not_begun() -> None:
+    _, door = signed_in({"cases.get_joint_case": JOINT})
+    page = door.get("/joint/OH-1", headers=EN).text
+    assert "More information needed" in page
+    assert "This did not start, because the following was not approved: Residence permit." in page
+    assert 'href="/cases/OH-2"' in page
+    assert "This part was corrected before it started" in page, (
+        "the joint case shows what happened before the part began"
+    )
+    assert "The parts of your application do not match" in page
+
+
+def test_what_the_platform_does_by_itself_comes_through_no_channel() -> None:
+    began = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
+    began |= {"number": "OH-2", "sequence": 1}
+    history = [began | {"actor": "citizen"}, began | {"actor": "system"}]
+    _, door = signed_in({"cases.get_joint_case": JOINT | {"history": history}})
+    page = door.get("/joint/OH-1", headers=EN).text
+    # the reader is "you", as on the page of a single part
+    assert page.count(">You applied</p>") == len(history)
+    assert page.count("· online</p>") == 1
+
+
+def test_who_reads_about_somebody_elses_parts_is_told_who_did_what() -> None:
+    entry = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
+    history = [entry | {"number": "OH-2", "sequence": 1, "actor": "citizen"}]
+    _, door = signed_in({"cases.get_joint_case": JOINT | {"history": history, "applicant": "somebody-else"}})
+    page = door.get("/joint/OH-1", headers=EN).text
+    assert ">Submitted</p>" in page
+    assert "· applicant · web</p>" in page
+
+
+def test_what_several_parts_ask_for_is_handed_in_on_its_page() -> None:
+    parts = [{"item": "residence-permit", "item_name": NAME}, {"item": "card", "item_name": HELD["item_name"]}]
+    described = {"code": "cards", "name": NAME, "required": True, "source": "applicant", "items": parts}
+    asked = documents_of({"code": "cards", "types": ["pdf"]}, missing=["cards"], until_acceptance=["cards"])
+    documents = {"documents": asked, "asked_documents": [described]}
+    whole = JOINT | documents | {"parts": [PART | {"answer_by": None}, HELD]}
+    _, door = signed_in({"cases.get_joint_case": whole})
+    page = door.get("/joint/OH-1", headers=EN).text
+    assert "For: Residence permit, Card" in page
+    assert "Some documents are still missing." in page
+    assert "You do not need to do anything now." not in page
+    assert 'action="/joint/OH-1/documents/cards"' in page
+
+
+def test_staff_see_no_documents_of_the_whole() -> None:
+    shown = {name: value for name, value in JOINT.items() if not name.endswith(("documents", "evidence"))}
+    _, door = signed_in({"cases.get_joint_case": shown | {"applicant": "sub-2"}}, roles=["officer"])
+    page = door.get("/joint/OH-1", headers=EN)
+    assert page.status_code == 200
+    assert "/joint/OH-1/documents" not in page.text
+
+
+def test_a_refused_part_says_why_and_what_another_department_has_is_not_opened() -> None:
+    seen = {"state": "refused", "answer_by": None, "reason": "insured already", "can_open": True, "has_result": True}
+    other = PART | {"item": "other", "number": "OH-3", "state": "approved", "answer_by": None, "can_open": False}
+    _, door = signed_in({"cases.get_joint_case": JOINT | {"parts": [PART | seen, other, HELD]}})
+    page = door.get("/joint/OH-1", headers=EN).text
+    assert "insured already" in page
+    assert 'href="/cases/OH-2/result"' in page
+    assert "/cases/OH-3" not in page
+
+
+def test_one_part_is_withdrawn_or_all() -> None:
+    rpc, door = signed_in({"cases.get_joint_case": JOINT, "cases.act_on_joint_case": JOINT})
+    door.post("/joint/OH-1/withdraw", data={"part": "card"})
+    door.post("/joint/OH-1/withdraw", data={"part": ""})
+    assert rpc.of("cases.act_on_joint_case") == [("OH-1", "withdraw", "card"), ("OH-1", "withdraw", None)]
+
+
+def test_what_has_begun_meanwhile_is_said() -> None:
+    answers = {
+        "cases.get_joint_case": JOINT,
+        "cases.get_joint_part": {"item": ITEM, "form": {"full_name": "张三"}},
+        "cases.act_on_joint_case": ActionNotAllowed("correct", "submitted"),
+    }
+    _, door = signed_in(answers)
+    assert 'value="张三"' in door.get("/joint/OH-1/parts/residence-permit/correct").text
+    page = door.post("/joint/OH-1/parts/residence-permit/correct", data={"full_name": "李四"}, headers=EN)
+    assert page.status_code == 409
+    assert "already begun work on this part" in page.text
+
+
+def test_a_wrong_form_of_a_part_comes_back_with_its_faults() -> None:
+    fault = {"pointer": "/form/full_name", "rule": "required", "value": True}
+    answers = {
+        "cases.get_joint_part": {"item": ITEM, "form": {}},
+        "cases.act_on_joint_case": InvalidInput([fault]),
+    }
+    _, door = signed_in(answers)
+    page = door.post("/joint/OH-1/parts/residence-permit/correct", data={"ground": "home"}, headers=EN)
+    assert page.status_code == 422
+    assert "Full name: Fill this in." in page.text
+
+
+@pytest.mark.parametrize(("kind", "named"), [("unseen_evidence", "paper_name"), ("unsettled_evidence", "name")])
+def test_what_waits_for_a_look_or_is_not_fetched_is_asked_of_the_applicant(kind: str, named: str) -> None:
+    quiet = JOINT | {"parts": [PART | {"answer_by": None}, HELD]}
+    _, door = signed_in(
+        {"cases.get_joint_case": quiet | {kind: [{"number": "OH-2", "document": "permit", named: NAME}]}}
+    )
+    page = door.get("/joint/OH-1", headers=EN).text
+    assert 'href="/cases/OH-2#evidence-permit"' in page
+    assert "You do not need to do anything now" not in page
+
+
+def test_a_consent_that_could_not_be_used_is_explained_until_its_reason_has_ended() -> None:
+    described = {"code": "permit", "name": NAME, "required": False, "source": "department", "items": []}
+    filed = {"number": "OH-2", "sequence": 1, "event": "case.submitted", "item_name": NAME, "at": PART["updated_at"]}
+    filed |= {"channel": "web", "actor": "citizen", "note": None, "details": {"unused_consents": {"permit": "not-own"}}}
+    unsettled = [{"number": "OH-2", "document": "permit", "name": NAME}]
+    whole = JOINT | {"parts": [PART | {"answer_by": None}, HELD], "asked_documents": [described], "history": [filed]}
+    _, door = signed_in({"cases.get_joint_case": whole | {"unsettled_evidence": unsettled}})
+    page = door.get("/joint/OH-1", headers=EN).text
+    assert "or you have no citizen ID number." in page
+    assert 'href="/cases/OH-2#document-permit"' in page
+    assert "let us get it" not in page
+    corrected = filed | {"sequence": 2, "event": "case.corrected", "details": None}
+    _, door = signed_in({"cases.get_joint_case": whole | {"history": [filed, corrected]}})
+    assert "You do not need to do anything now" in door.get("/joint/OH-1", headers=EN).text
+
+
+def test_a_joint_form_is_filed_as_one() -> None:
+    joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
+    rpc, door = signed_in(KeptDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT})
+    assert submit(door).headers["location"] == "/joint/OH-1?submitted=1"
+    rpc.answers["identity.get_known_facts"] = ACCOUNT
+    submit(door, {"_consent": "permit"})
+    as_seen = {"revision": 3, "is_whole": True}
+    assert rpc.of("cases.submit_joint_draft") == [
+        (KEY, as_seen | {"account": {}}),
+        (KEY, as_seen | {"consents": ["permit"], "account": ACCOUNT}),
+    ]
+
+
+def test_a_clerk_notes_the_originals_for_all_parts() -> None:
+    joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
+    rpc, door = visiting(**(KeptDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT}))
+    submit(door, {"seen": "identity-card"}, base="/hall/visit")
+    assert rpc.of("cases.submit_joint_draft")[0][1]["seen"] == ["identity-card"]
+
+
+def test_what_is_not_filed_at_this_counter_says_where_to_go() -> None:
+    name = {"zh-Hans": "广安区", "zh-Hant": "廣安區", "en": "Guang'an"}
+    refusal = NotFiledHere(
+        "residence-permit", "civil-affairs", "511602", name, [{"en": "Civic Centre", "zh-Hans": "市民"}]
+    )
+    _, door = signed_in(KeptDraft(form=FILLED).answers | {"cases.submit_draft": refusal})
+    page = submit(door)
+    assert page.status_code == 409
+    assert "Civic Centre" in page.text
+
+
+def test_parts_stand_together_in_the_list() -> None:
+    joint = {"number": "OH-1", "item_name": NAME}
+    first, other, second = CASE | {"joint_case": joint}, CASE | {"joint_case": None}, CASE | {"joint_case": joint}
+    groups = groups_of([first, other, second])
+    assert [(group["joint"], len(group["cases"])) for group in groups] == [(joint, 2), (None, 1)]

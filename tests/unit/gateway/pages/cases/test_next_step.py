@@ -1,0 +1,121 @@
+"""A page names the one thing that a person should do next. Things that other people wait for come first, and nobody is
+asked for anything unnecessary."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from gateway.i18n import CATALOGUES
+from gateway.pages.cases.next_step import NextStep, Shown, next_step
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, NAME
+
+CERTIFICATE = {"code": "permit", "name": NAME, "form": "certificate", "electronic": True}
+PAPER = {"code": "card", "name": NAME, "electronic": False}
+GRANTED = {"status": "closed", "decision": "approved"}
+MISSING = [{"name": "Lease", "is_missing": True}]
+SENT = {
+    "is_in_vain": False,
+    "is_outdated": False,
+    "code": "permit",
+    "name": "Permit",
+    "source": "Police",
+    "status": "provided",
+    "may": ["use"],
+}
+OFFERED = SENT | {"status": "wanted", "may": ["consent"]}
+
+
+def found(
+    case: dict[str, Any] | None = None,
+    evidence: list[dict[str, Any]] | None = None,
+    documents: list[dict[str, Any]] | None = None,
+    *,
+    can_rate: bool = False,
+    **file: Any,
+) -> NextStep | None:
+    item = ITEM | {"result": CERTIFICATE, "documents": [PAPER]}
+    whole = FILE | {"item": item, "case": CASE | (case or {})} | file
+    return next_step(Shown(whole, evidence or [], documents or [], can_rate=can_rate, say=CATALOGUES["en"]))
+
+
+@pytest.mark.parametrize(
+    ("situation", "to"),
+    [
+        ({"actions": ["correct", "withdraw"], "evidence": [SENT], "documents": MISSING}, "/correct"),
+        ({"actions": ["supply"]}, "/correct"),
+        ({"evidence": [OFFERED, SENT | {"code": "birth"}], "documents": MISSING}, "#evidence-birth"),
+        ({"documents": MISSING, "evidence": [OFFERED]}, "#documents"),
+        ({"evidence": [OFFERED]}, "#evidence-permit"),
+        ({"case": GRANTED, "result": {"form": "certificate", "decision": "approved"}, "can_rate": True}, "/result"),
+        ({"case": GRANTED | {"delivered_by": "download"}, "can_rate": True}, "/rating"),
+        ({"case": {"status": "closed", "decision": "refused"}, "result": {"form": "decision"}}, "/result"),
+    ],
+)
+def test_what_comes_first(situation: dict[str, Any], to: str) -> None:
+    step = found(**situation)
+    assert step is not None
+    assert step.to == to
+
+
+@pytest.mark.parametrize(
+    ("status", "outstanding", "evidence", "to", "words"),
+    [
+        ("asked", [], [], "/correct", "next.fetched"),
+        ("provided", [], [SENT], "#evidence-permit", "next.look"),
+        ("not-found", ["card"], [], "/correct", "next.asked"),
+    ],
+)
+def test_who_has_everything_fetched_that_staff_ask_for_is_told_to_send_the_answer(
+    status: str, outstanding: list[str], evidence: list[dict[str, Any]], to: str, words: str
+) -> None:
+    asked = {"event": "case.correction-requested", "details": {"missing": [{"document": "card"}]}}
+    there = [{"document": "card", "status": status}]
+    file = {"actions": ["correct"], "history": [HISTORY[0] | asked], "outstanding": outstanding}
+    case = CASE | {"answer_by": "2026-11-20"}
+    whole = FILE | {"item": ITEM | {"documents": [PAPER]}, "case": case, "evidence": there} | file
+    step = next_step(Shown(whole, evidence, [], can_rate=False, say=CATALOGUES["en"]))
+    assert step is not None
+    said = CATALOGUES["en"](words, source="Police", name="Permit")
+    assert (step.to, step.text) == (to, said)
+
+
+@pytest.mark.parametrize(
+    "situation",
+    [
+        {"case": {"status": "closed", "decision": "refused"}, "result": {"form": "decision"}},
+        {"case": {"status": "not_accepted"}},
+        {"case": GRANTED, "history": [HISTORY[0] | {"event": "case.result-revoked"}]},
+    ],
+)
+def test_every_decision_against_a_person_says_how_and_until_when_they_can_object(situation: dict[str, Any]) -> None:
+    step = found(**situation)
+    assert step is not None
+    assert "Within 60 days" in step.text + step.note
+
+
+@pytest.mark.parametrize(
+    "situation",
+    [
+        {},
+        {"case": {"status": "accepted"}, "documents": MISSING},
+        {"case": GRANTED | {"delivered_by": "post"}},
+        {"case": GRANTED | {"papers": "result-under-way"}},
+    ],
+)
+def test_there_may_be_nothing_to_do(situation: dict[str, Any]) -> None:
+    assert found(**situation) is None
+
+
+def test_a_paper_that_is_no_file_has_to_be_brought() -> None:
+    asked = HISTORY[0] | {"event": "case.correction-requested", "details": {"missing": [{"document": "card"}]}}
+    step = found({"answer_by": "2027-01-04"}, actions=["correct"], history=[asked])
+    assert step is not None
+    assert step.also == "Bring the originals to the counter: Residence permit."
+
+
+def test_a_granted_paper_says_where_it_is_fetched() -> None:
+    step = found(GRANTED, result=None)
+    assert step is not None
+    assert (step.is_fetched_at, step.button) == (True, "")

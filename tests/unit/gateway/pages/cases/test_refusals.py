@@ -1,0 +1,160 @@
+"""Decisions that people are told at once, and that cannot be undone. They need a reason, and there is a question before
+they happen."""
+
+from __future__ import annotations
+
+import re
+from html import escape
+from typing import Any
+
+import pytest
+
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.cases.refusals import REASONED
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, NAME, Door, FakeRpc, make_door, web_session
+
+PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
+REASON = "The lease ended in March.\nRenew it <first>."
+ENGLISH = {"Accept-Language": "en"}
+say = CATALOGUES["en"]
+
+
+def officer(**answers: Any) -> tuple[FakeRpc, Door]:
+    named = {f"cases.{name}": answer for name, answer in answers.items()}
+    file = FILE | {"actions": ["approve", *REASONED], "assigned": "me"}
+    session = {"identity.get_web_session": web_session(roles=["officer"], department="civil-affairs")}
+    rpc = FakeRpc({"cases.get_case_file": file, "cases.act_on_case": CASE, "cases.add_note": None} | session | named)
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door
+
+
+def typed(action: str = "refuse", reason: str = REASON, **more: str) -> dict[str, str]:
+    return {"action": action, f"{action}.reason": reason, "note": "同意", "_version": "1"} | more
+
+
+def field(text: str) -> str:
+    """Return the HTML with which a text field ends if it contains this text."""
+    return f">{escape(text)}</textarea>"
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("action", REASONED)
+def test_the_reason_is_written_where_it_says_what_follows(action: str, language: str) -> None:
+    rpc, door = officer()
+    asked = door.post(SENT_TO, data={"action": action, "_version": "1"}, headers={"Accept-Language": language})
+    words, said_as = CATALOGUES[language], action.removeprefix("accept_and_")
+    assert asked.status_code == 200
+    assert f'name="{action}.reason"' in asked.text
+    for key in ("told", "ends", "yes"):
+        assert words(f"refusal.{key}-{said_as}") in asked.text
+    assert words(f"refusal.sure-{said_as}", name=NAME[language]) in asked.text
+    assert not rpc.of("cases.act_on_case")
+    done = door.post(SENT_TO, data=typed(action, sure="yes"))
+    assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?acted=1")
+    assert rpc.of("cases.act_on_case") == [("OH-1", action, REASON, None, None, [1])]
+
+
+@pytest.mark.parametrize(("note", "stands_there"), [("The lease has ended.", True), ("同意", False)])
+def test_what_was_written_before_is_the_reason_unless_it_agrees(note: str, stands_there: bool) -> None:
+    _, door = officer()
+    asked = door.post(SENT_TO, data={"action": "refuse", "note": note}).text
+    assert (field(note) in asked) is stands_there
+    chosen = door.post(SENT_TO, data={"action": "refuse", "note": "", "standard_text": note}).text
+    assert (field(note) in chosen) is stands_there
+
+
+def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
+    uses = ("refusal", None, "approval", "correction")
+    texts = [{"id": str(use), "used_for": use, "title": f"for {use}", "text": "…"} for use in uses]
+    file = FILE | {"actions": ["approve", *REASONED], "assigned": "me", "texts": texts}
+    _, door = officer(get_case_file=file)
+    for action, offered in (("refuse", ["for refusal", "for None"]), ("reopen", ["for None"])):
+        page = door.post(SENT_TO, data={"action": action}).text
+        assert re.findall(r">(for \w+)</option>", page) == offered
+
+
+def test_approving_is_one_press() -> None:
+    rpc, door = officer()
+    assert door.post(SENT_TO, data=typed(action="approve")).status_code == 303
+    assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, None, [1])]
+
+
+@pytest.mark.parametrize(
+    "reason", ["", " \n", "同意", "同意。", "情况属实，同意办理", "審核通過", "OK", "Agreed.", "approved"]
+)
+def test_an_approval_or_nothing_is_no_reason(reason: str) -> None:
+    rpc, door = officer()
+    page = door.post(SENT_TO, data=typed(reason=reason, sure="yes"), headers=ENGLISH)
+    assert page.status_code == 422
+    assert 'href="#reason"' in page.text
+    assert not rpc.of("cases.act_on_case")
+
+
+@pytest.mark.parametrize(
+    "reason", ["不同意", "未通过审核", "同意撤回原申请，本件不再办理", "Not approved: no lease", "OK was 2024"]
+)
+def test_what_only_holds_such_a_word_is_a_reason(reason: str) -> None:
+    rpc, door = officer()
+    assert door.post(SENT_TO, data=typed(reason=reason, sure="yes")).status_code == 303
+    assert rpc.of("cases.act_on_case")[0][2] == reason
+
+
+def test_the_way_back_loses_nothing() -> None:
+    rpc, door = officer()
+    page = door.post(SENT_TO, data=typed(sure="no", text="for colleagues"), headers=ENGLISH)
+    for value in ("同意", "for colleagues"):
+        assert field(value) in page.text
+    assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
+    assert not rpc.of("cases.act_on_case")
+    assert not rpc.of("cases.add_note")
+
+
+def test_the_question_in_another_language_still_has_all_that_was_typed() -> None:
+    _, door = officer()
+    page = door.post(SENT_TO, data=typed() | {"missing": ["one", "two"]}, headers=ENGLISH).text
+    languages = page.partition("<nav")[2].partition("</nav>")[0]
+    for name, value in (("refuse.reason", escape(REASON)), ("note", "同意"), ("missing", "one"), ("missing", "two")):
+        assert f'name="{name}" value="{value}"' in languages
+
+
+@pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
+def test_a_case_that_has_changed_is_read_again_first(sure: dict[str, str]) -> None:
+    file = FILE | {"case": CASE | {"sequence": 2}, "actions": list(REASONED)}
+    rpc, door = officer(get_case_file=file, act_on_case=CaseChanged("OH-1", 2))
+    page = door.post(SENT_TO, data=typed() | sure, headers=ENGLISH)
+    assert page.status_code == 412
+    assert say("case.changed-meanwhile") in page.text
+    assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
+    assert 'name="_version" value="2"' in page.text
+    assert len(rpc.of("cases.get_case_file")) == 1
+
+
+def test_a_case_that_can_no_longer_be_refused_says_so() -> None:
+    _, door = officer(get_case_file=FILE | {"actions": ["claim"]})
+    assert door.post(SENT_TO, data=typed(), headers=ENGLISH).status_code == 409
+
+
+@pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
+@pytest.mark.parametrize("error", [CaseChanged("OH-1", 3), ActionNotAllowed("refuse", "closed")])
+def test_a_button_that_is_pressed_twice_leads_to_what_it_did(error: Exception, sure: dict[str, str]) -> None:
+    refused = HISTORY[0] | {"sequence": 2, "event": "case.refused", "note": REASON}
+    file = FILE | {"case": CASE | {"sequence": 3}, "history": [*HISTORY, refused], "actions": ["reopen"]}
+    _, door = officer(get_case_file=file, act_on_case=error)
+    assert door.post(SENT_TO, data=typed() | sure).headers["location"] == f"{PAGE}?acted=1"
+    assert door.post(SENT_TO, data=typed(reason="Another reason") | sure).status_code in (409, 412)
+
+
+def test_a_fault_that_only_the_service_finds_stands_at_the_reason() -> None:
+    fault = InvalidInput([{"pointer": "/note", "rule": "maxLength", "value": 2_000}])
+    _, door = officer(act_on_case=fault)
+    page = door.post(SENT_TO, data=typed(sure="yes"), headers=ENGLISH)
+    assert page.status_code == 422
+    assert 'href="#reason"' in page.text
+
+
+def test_an_internal_note_does_not_lose_the_reason() -> None:
+    _, door = officer()
+    page = door.post(f"{PAGE}/notes", data={"text": "for colleagues", "refuse.reason": REASON}, headers=ENGLISH)
+    assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text

@@ -1,0 +1,146 @@
+"""Searching for cases by ID number at the gateway: the number is posted and never in an address. The answer is the same
+if nobody has the number."""
+
+import re
+
+import pytest
+
+from contracts.errors import Fault, InvalidInput, TooManyAttempts
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_door
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.staff_admin import POSTED
+
+NUMBER = "110101189001017116"
+OFFICER = {"roles": ["officer"], "department": "civil-affairs"}
+
+
+def answers(applicant="alice", **more):
+    found = {"items": [CASE, CASE] if applicant else [], "is_whole": True}
+    return {"identity.find_applicants": [applicant] if applicant else [], "cases.list_cases_of": found, **more}
+
+
+def test_what_is_found_is_shown_and_the_number_is_not():
+    rpc, door = signed_in(answers(), **OFFICER)
+    assert 'method="post" action="/work/person"' in door.get("/work/person").text
+    page = door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED)
+    assert page.status_code == 200
+    assert page.headers["cache-control"] == "no-store"
+    assert f'href="/cases/{CASE["number"]}"' in page.text
+    assert NUMBER not in page.text
+    assert rpc.of("identity.find_applicants") == [(NUMBER,)]
+    assert rpc.of("cases.list_cases_of") == [(["alice"], NUMBER)]
+
+
+@pytest.mark.parametrize(
+    ("typed", "asked"), [("202612020000000000", 0), ("Case 202612020000000000.", 0), ("138 0000 0000", 1)]
+)
+def test_what_finds_one_case_leads_to_it(typed, asked):
+    number = "202612020000000000"
+    rpc, door = signed_in(answers() | {"cases.list_cases_of": {"items": [CASE | {"number": number}]}}, **OFFICER)
+    found = door.post("/work/person", data={"id_number": typed}, headers=POSTED)
+    assert (found.status_code, found.headers["location"]) == (303, f"/cases/{number}")
+    assert len(rpc.of("identity.find_applicants")) == asked
+
+
+def test_the_box_at_the_list_takes_any_number_and_puts_none_into_an_address():
+    rpc, door = signed_in(answers() | {"cases.list_cases": {"items": [CASE], "next": None}}, **OFFICER)
+    assert 'method="post" action="/cases" role="search"' in door.get("/cases").text
+    page = door.post("/cases", data={"q": "138 0000 0000", "status": "open"}, headers=POSTED)
+    assert (page.status_code, rpc.of("identity.find_applicants")) == (200, [("138 0000 0000",)])
+    wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
+    rpc, door = signed_in(
+        {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER
+    )
+    for words in ("budget 2024", "permit"):
+        led = door.post("/cases", data={"q": words, "status": "open", "due": ""}, headers=POSTED)
+        assert led.headers["location"] == f"/cases?q={words.replace(' ', '+')}&status=open"
+    assert len(rpc.of("identity.find_applicants")) == 1
+
+
+@pytest.mark.parametrize(
+    "slip",
+    [
+        *(
+            "110101189001017115",
+            "11010118900101711",
+            "1101011890010171166",
+            "身份证 11010118900101711X",
+            "110101890101711",
+        ),
+        *("138 0000 000", "+86 138 0000 00001", "138-0000-0000 王伟", "6222 0212 3456 7890 123"),
+    ],
+)
+def test_a_persons_number_with_a_slip_gets_into_no_address(slip):
+    wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
+    nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
+    _, door = signed_in(nothing, **OFFICER)
+    page = door.post("/cases", data={"q": slip}, headers=POSTED)
+    assert (page.status_code, page.headers.get("location")) == (422, None)
+    assert 'id="id_number-fault"' in page.text
+
+
+@pytest.mark.parametrize("words", ["20261224", "2026 1224 0000 0001", "发票 26512000000012345678", "GA-2026-17"])
+def test_other_numbers_without_a_case_lead_to_the_list(words):
+    wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
+    nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
+    _, door = signed_in(nothing, **OFFICER)
+    assert door.post("/cases", data={"q": words}, headers=POSTED).headers["location"].startswith("/cases?q=")
+
+
+def test_for_nobodys_number_the_same_is_asked_and_said_as_for_a_person_without_cases():
+    pages = []
+    for applicant in (None, "alice"):
+        rpc, door = signed_in(answers(applicant) | {"cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER)
+        page = door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).text
+        # the page contains the sealed name of its reader, which looks different each time
+        pages.append(re.sub('name="_opener" value="[^"]+"', "", page))
+        assert len(rpc.of("cases.list_cases_of")) == 1
+    assert pages[0] == pages[1]
+
+
+@pytest.mark.parametrize(
+    ("error", "status"),
+    [(InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")]), 422), (TooManyAttempts(60), 429)],
+)
+def test_what_is_wrong_is_said_at_the_field(error, status):
+    _, door = signed_in(answers(None) | {"identity.find_applicants": error}, **OFFICER)
+    page = door.post("/work/person", data={"id_number": "x"}, headers=POSTED)
+    assert page.status_code == status
+    assert 'id="id_number-fault"' in page.text
+
+
+@pytest.mark.parametrize(("role", "seen"), [("clerk", "cases of all departments"), ("officer", "your department")])
+def test_staff_read_whose_cases_they_see(role, seen):
+    _, door = signed_in(answers(), roles=[role], department="civil-affairs")
+    assert seen in door.get("/work/person", headers={"Accept-Language": "en"}).text
+
+
+def test_citizens_have_no_such_page():
+    rpc, door = signed_in(answers())
+    assert door.get("/work/person").status_code == 403
+    assert door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).status_code == 403
+    assert rpc.of("identity.find_applicants") == []
+
+
+def test_programs_of_staff_search_with_a_body():
+    rpc = FakeRpc(answers())
+    door = make_door(rpc)
+    found = door.post("/api/v1/cases/search", json={"id_number": NUMBER}, headers=bearer(roles=["officer"]))
+    assert (found.status_code, len(found.json()["items"])) == (200, 2)
+    assert found.headers["cache-control"] == "no-store"
+    assert door.post("/api/v1/cases/search", json={"phone": "138 0000 0000"}, headers=bearer()).status_code == 200
+    assert rpc.of("identity.find_applicants") == [(NUMBER,), ("+8613800000000",)]
+    for wrong in ({}, {"phone": "12"}, {"phone": "13800000000", "id_number": NUMBER}):
+        assert door.post("/api/v1/cases/search", json=wrong, headers=bearer()).status_code == 422
+
+
+def test_a_case_is_found_by_the_number_of_a_departments_system():
+    no_person = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
+    found = {"cases.list_cases_of": {"items": [CASE], "is_whole": True}, "identity.find_applicants": no_person}
+    rpc, door = signed_in(answers() | found, **OFFICER)
+    page = door.post("/work/person", data={"id_number": "MZ-2026/17"}, headers=POSTED)
+    assert page.headers["location"] == f"/cases/{CASE['number']}"
+    assert [reference for _, reference in rpc.of("cases.list_cases_of")] == ["MZ-2026/17"]
+    # it may begin with the day, too
+    door.post("/work/person", data={"id_number": "202612020000000017"}, headers=POSTED)
+    assert rpc.of("cases.list_cases_of")[-1][1] == "202612020000000017"

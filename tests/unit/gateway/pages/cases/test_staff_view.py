@@ -1,0 +1,261 @@
+"""The page of a case for staff: after each action the next step is shown, and each document is beside the answers that
+it proves."""
+
+from __future__ import annotations
+
+import copy
+import re
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import pytest
+
+from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, ServiceUnavailable
+from gateway.i18n import CATALOGUES
+from gateway.pages.cases import move_or_delete_file
+from tests.support.gateway.fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
+from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
+
+say = CATALOGUES["en"]
+AT_ONCE = ["accept_and_approve", "accept_and_refuse"]
+
+
+def test_an_act_leads_to_the_next_case_and_the_list_is_not_forgotten() -> None:
+    rpc, door = staff()
+    posted = {"next": "accept_and_approve", "_version": "1", "shown": "unassigned"}
+    there = door.post(SENT_TO, data=posted).headers["location"]
+    assert there == "/cases/OH-2?shown=unassigned&did=accept_and_approve&before=OH-1"
+    assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, None, [1])]
+    assert rpc.of("cases.take_next_work") == [("OH-1", True)]
+    page = door.get(there, headers=ENGLISH).text
+    assert f"{say('office.event.case.approved')}: <a" in page
+    assert 'href="/work?shown=unassigned"' in page
+
+
+@pytest.mark.parametrize(
+    ("following", "leads_to"), [(None, "/work?shown=mine"), (ServiceUnavailable("cases"), "/cases/OH-1?acted=1")]
+)
+def test_without_a_next_case_there_is_the_list_or_the_case_itself(following: Any, leads_to: str) -> None:
+    _, door = staff(take_next_work=following)
+    assert door.post(SENT_TO, data={"next": "accept", "shown": "mine"}).headers["location"] == leads_to
+
+
+def test_a_button_that_is_pressed_twice_leads_on_all_the_same() -> None:
+    approved = HISTORY[0] | {"sequence": 3, "event": "case.approved"}
+    file = {"case": CASE | {"sequence": 4}, "history": [*HISTORY, approved]}
+    _, door = staff(file=file, act_on_case=ActionNotAllowed("accept_and_approve", "closed"))
+    answer = door.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1"})
+    assert answer.headers["location"].startswith("/cases/OH-2?")
+
+
+def test_a_standard_text_that_was_chosen_without_scripts_comes_back_with_the_note() -> None:
+    _, door = staff(act_on_case=CaseChanged("OH-1", 2))
+    posted = {"next": "accept", "note": "Good day.", "standard_text": "Bring the lease.", "_version": "1"}
+    page = door.post(SENT_TO, data=posted)
+    assert page.status_code == 412
+    assert ">Good day.\nBring the lease.</textarea>" in page.text
+
+
+def test_a_clerk_has_no_list_to_go_on_with() -> None:
+    rpc, door = staff("clerk")
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert 'name="next"' not in page
+    assert '<button class="govuk-button" name="action" value="accept"' in page
+    assert door.post(SENT_TO, data={"next": "accept"}).headers["location"] == PAGE
+    assert not rpc.of("cases.take_next_work")
+
+
+@pytest.mark.parametrize("role", ["officer", "clerk"])
+def test_staff_read_on_the_page_what_to_tell_a_caller(role: str) -> None:
+    _, door = staff(role)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert re.search('id="callers">[^<]+ is checking the documents.<', page)
+
+
+def test_a_clerk_goes_back_to_the_list_of_cases() -> None:
+    _, door = staff("clerk")
+    assert f'class="govuk-back-link">{say("cases-filter.of-department")}<' in door.get(PAGE, headers=ENGLISH).text
+
+
+@pytest.mark.parametrize(("status", "decision", "is_said"), [("submitted", None, True), ("closed", "approved", False)])
+def test_only_an_open_case_is_unassigned(status: str, decision: str | None, *, is_said: bool) -> None:
+    rated = {"rating.list_encounters": {"items": [], "next": None}}
+    rpc, door = staff(file={"case": CASE | {"status": status, "decision": decision}, "actions": []})
+    rpc.answers |= rated
+    assert (say("work.assigned-nobody") in door.get(PAGE, headers=ENGLISH).text) == is_said
+
+
+@pytest.mark.parametrize(
+    ("file", "buttons"),
+    [
+        (
+            {"decisions": ["accept_and_approve", "accept_and_refuse"]},
+            "accept_and_approve request_correction accept_and_refuse",
+        ),
+        ({"actions": ["approve", "refuse"], "decisions": ["accept_and_approve"]}, "accept_and_approve refuse"),
+        ({"actions": ["resume", "claim"]}, "resume"),
+        ({"actions": ["claim"]}, ""),
+    ],
+)
+def test_only_what_is_possible_has_a_button(file: dict[str, Any], buttons: str) -> None:
+    _, door = staff(file=file)
+    assert re.findall(r'name="next" value="(\w+)"', door.get(PAGE).text) == buttons.split()
+
+
+def paper(code: str, *files: str) -> dict[str, Any]:
+    told = {"length": 9, "received": 9, "status": "clean", "fault": None, "media_type": "image/png"}
+    return {"code": code, "types": ["png"], "files": [told | {"id": name, "name": name} for name in files]}
+
+
+def test_a_paper_stands_beside_the_answers_that_it_proves() -> None:
+    described = [{"code": code, "name": NAME, "required": True, "source": "applicant"} for code in ("card", "lease")]
+    form: dict[str, Any] = copy.deepcopy(ITEM["form"])  # type: ignore[arg-type]
+    form["properties"]["full_name"]["x-shown-by"] = "card"
+    file = {
+        "item": ITEM | {"documents": described, "form": form},
+        "documents": documents_of(paper("card", "c-1"), paper("lease"), missing=["lease"]),
+        "choices": {"request_correction": ["card", "lease"]},
+    }
+    _, door = staff(file=file)
+    page = door.get(PAGE, headers=ENGLISH).text
+    beside, others = page.split('<div class="oh-proof')[1:]
+    assert "/documents/c-1/pages/1" in beside
+    assert "张三" in beside
+    assert "张三" not in others
+    ticked = re.findall(r'name="missing" value="(\w+)" form="acts"( checked)?', page)
+    assert ticked == [("lease", " checked"), ("card", "")]
+
+
+def moving(*moved: str) -> Callable[..., Awaitable[None]]:
+    async def move(*arguments: Any) -> None:
+        assert arguments[-2:] == moved
+
+    return move
+
+
+@pytest.mark.parametrize("typed", [{"reason.card": "unreadable"}, {"text": "Ask Li."}, {"note": "Good day."}])
+def test_moving_a_file_loses_nothing_that_was_typed(typed: dict[str, str], monkeypatch: pytest.MonkeyPatch) -> None:
+    """The document that has got the file is not asked for any more."""
+    monkeypatch.setattr(move_or_delete_file, "move", moving("f-1", "lease"))
+    codes = ("lease", "card")
+    described = [{"code": code, "name": NAME, "required": True, "source": "applicant"} for code in codes]
+    asked = documents_of(paper("lease", "f-1"), paper("card", "f-2"))
+    file = {"item": ITEM | {"documents": described}, "documents": asked, "assigned": "me"}
+    _, door = staff(file=file | {"choices": {"request_correction": [*codes]}})
+    posted = {"_move": "f-1 lease", "_version": "1", "missing": [*codes]} | typed
+    page = door.post("/cases/OH-1/move-document", data=posted)
+    assert page.status_code == 200
+    assert re.findall(r'name="missing" value="(\w+)" form="acts"( checked)?', page.text) == [
+        ("lease", ""),
+        ("card", " checked"),
+    ]
+    (value,) = typed.values()
+    assert re.search(f'value="{value}" form="acts" checked|>{value}</textarea>', page.text)
+
+
+def test_a_program_takes_the_next_case_too() -> None:
+    rpc, door = staff()
+    officer = bearer(roles=["officer"])
+    assert door.post("/api/v1/cases/next", headers=officer).json() == {"number": "OH-2"}
+    door.post("/api/v1/cases/next?after=OH-1", headers=officer)
+    assert rpc.of("cases.take_next_work") == [("", True), ("OH-1", False)]
+
+
+def test_colleagues_read_in_which_system_somebody_acted() -> None:
+    there = HISTORY[0] | {"sequence": 2, "event": "case.accepted", "actor": "officer", "actor_name": "欧阳明"}
+    _, door = staff(file={"history": [*HISTORY, there | {"program_name": "民政业务系统"}]})
+    page = re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", door.get(PAGE, headers=ENGLISH).text))
+    assert "欧阳明 · 民政业务系统" in page
+
+
+@pytest.mark.parametrize(("event", "status"), [("case.overdue", 200), ("case.accepted", 412)])
+def test_what_only_the_clock_has_written_asks_nobody_to_read_the_case_again(event: str, status: int) -> None:
+    since = HISTORY[0] | {"sequence": CASE["sequence"] + 1, "event": event, "actor": "system"}
+    shown = {"case": CASE | {"sequence": since["sequence"]}, "history": [*HISTORY, since], "actions": ["not_accept"]}
+    _, door = staff(file=shown)
+    asked = door.post(SENT_TO, data={"action": "not_accept", "_version": str(CASE["sequence"])})
+    assert asked.status_code == status
+
+
+STEPS = [
+    {"code": code, "name": {"en": code.title()}, "role": role, "next": following}
+    for code, role, following in (
+        ("apply", "applicant", ["visit"]),
+        ("visit", "officer", ["pay"]),
+        ("pay", "applicant", ["issue"]),
+        ("issue", "platform", []),
+    )
+]
+VISITED = {"sequence": 2, "event": "case.step-finished", "actor": "officer", "note": "Pay at window 3."}
+
+
+def in_step(step: str) -> dict[str, Any]:
+    return {
+        "item": WAITING["item"] | {"steps": STEPS},
+        "case": CASE | {"status": "accepted", "step": step, "sequence": 2},
+        "history": [*HISTORY, HISTORY[0] | VISITED | {"details": {"step": "visit", "next_step": "pay"}}],
+        "steps": {"current": step, "is_awaited": step == "pay", "of_applicant": ["pay"]},
+        "actions": ["finish_step"],
+    }
+
+
+@pytest.mark.parametrize(
+    ("step", "heading", "button"),
+    [
+        ("visit", "Current step: Visit", "Finish “Visit”"),
+        ("pay", "Waiting for the applicant: Pay", "Confirm “Pay” for the applicant"),
+    ],
+)
+def test_heading_button_and_history_name_the_step(step: str, heading: str, button: str) -> None:
+    _, door = staff(file=in_step(step))
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert heading in page.partition("<h1")[2].partition("</h1>")[0]
+    assert f'data-key="a">{button}' in page
+    assert "Step finished: Visit" in page
+
+
+def test_the_applicant_confirms_their_step_on_the_page_of_the_case() -> None:
+    file = in_step("pay")
+    file["case"] |= {"applicant": "sub-1", "awaits_applicant": True}
+    rpc, door = staff(file=file)
+    page = door.get(PAGE, headers=ENGLISH).text
+    for words in ("Pay at window 3.", 'value="finish_step">I have done “Pay”', "Done: Visit"):
+        assert words in page
+    assert "is waiting for you to do “Pay”" in page
+    assert door.post(SENT_TO, data={"action": "finish_step", "_version": "2"}).status_code == 303
+    assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [2])]
+
+
+UNREACHED = {"reach": "unreached", "phone": "0826-2222222", "postal_address": "<b>1 Long Road</b>"}
+
+
+def test_the_officer_is_asked_to_call_and_records_it() -> None:
+    waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
+    rpc, door = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert say("case.lapses-then") not in page
+    assert "0826-2222222" in page
+    assert "&lt;b&gt;1 Long Road" in page
+    assert door.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
+    assert rpc.of("cases.record_call") == [("OH-1", "informed", "The applicant was told what is missing.", None)]
+    _, door = staff(file={"call": UNREACHED}, record_call=InvalidInput([{"pointer": "/note", "rule": "required"}]))
+    refused = door.post("/cases/OH-1/call", data={"outcome": "attempted"}, headers=ENGLISH)
+    assert refused.status_code == 422
+    assert "Write when and how you tried" in refused.text
+
+
+def test_the_officer_first_says_what_a_case_of_another_system_lacks() -> None:
+    rpc, door = staff(file={"call": UNREACHED | {"reach": "unnamed"}}, name_missing=None)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert 'action="/cases/OH-1/missing"' in page
+    assert 'value="informed"' not in page
+    assert door.post("/cases/OH-1/missing", data={"call_note": "a lease"}).status_code == 303
+    assert rpc.of("cases.name_missing") == [("OH-1", "a lease")]
+
+
+def test_what_a_former_system_has_asked_for_is_shown_once() -> None:
+    details = {"missing": [{"text": "page two of the lease"}]}
+    asked = HISTORY[0] | {"event": "case.correction-requested", "note": "page two of the lease", "details": details}
+    waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
+    page = staff(file={"case": waiting, "history": [asked]})[1].get(PAGE).text
+    assert page.partition('id="missing-title"')[2].partition("</section>")[0].count("page two of the lease") == 1

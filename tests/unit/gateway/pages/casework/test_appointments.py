@@ -1,0 +1,103 @@
+"""The page on which an officer makes an appointment, and what its applicant reads."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from contracts.errors import InvalidInput
+from gateway.i18n import CATALOGUES, LANGUAGES
+from gateway.pages.casework.appointments import KINDS
+from services.cases.workflow.states import APPOINTMENTS
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, Door, FakeRpc, make_door, web_session
+
+PAGE = "/cases/OH-1/appointment"
+VISIT = {"on": "2026-12-31", "time": "14:30", "place": "8 <Renmin> Road", "who": "Ms Li"}
+TOLD = {"sequence": 2, "event": "case.suspended", "note": "Bring the plan."}
+SUSPENDED = FILE | {
+    "case": CASE | {"status": "suspended", "appointment_on": VISIT["on"], "sequence": 2},
+    "history": [*HISTORY, HISTORY[0] | TOLD | {"details": {"reason": "hearing", "appointment": VISIT}}],
+}
+
+
+def opened(file: dict[str, Any], answers: dict[str, Any] | None = None, **session: Any) -> tuple[FakeRpc, Door]:
+    rpc = FakeRpc(
+        {
+            "cases.get_case_file": file,
+            "cases.arrange_appointment": None,
+            "cases.call_off_appointment": None,
+            "identity.get_web_session": web_session(**session),
+        }
+        | (answers or {})
+    )
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door
+
+
+OFFICER = {"roles": ["officer"], "department": "civil-affairs"}
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_applicant_reads_when_where_and_with_whom(language: str) -> None:
+    mine = SUSPENDED | {"case": SUSPENDED["case"] | {"applicant": "sub-1"}}
+    _, door = opened(mine)
+    page = door.get("/cases/OH-1", headers={"Accept-Language": language}).text
+    shown = page.partition('id="next"')[2].partition("</section>")[0]
+    kind = CATALOGUES[language]("appointment.kind-hearing")
+    for said in (kind, "14:30", "8 &lt;Renmin&gt; Road", "Ms Li", "Bring the plan."):
+        assert said in shown
+
+
+def test_every_kind_of_appointment_has_its_words() -> None:
+    assert KINDS == APPOINTMENTS
+    for catalogue in CATALOGUES.values():
+        assert [kind for kind in KINDS if f"appointment.kind-{kind}" not in catalogue] == []
+
+
+def test_the_form_has_the_appointment_that_there_is() -> None:
+    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
+    form = door.get(PAGE).text
+    assert 'value="hearing" selected' in form
+    assert 'value="2026-12-31"' in form
+    assert ">Bring the plan.</textarea>" in form
+    changed = {"reason": "hearing", "on": "2027-01-04", "time": "", "where": "Hall 2", "who": "", "note": ""}
+    answer = door.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
+    assert answer.status_code == 303
+    assert rpc.of("cases.arrange_appointment") == [
+        ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, "", [2], True)
+    ]
+
+
+def test_who_cannot_make_an_appointment_is_led_to_the_case() -> None:
+    _, door = opened(FILE | {"actions": ["accept"]}, **OFFICER)
+    answer = door.get(PAGE)
+    assert (answer.status_code, answer.headers["location"]) == (303, "/cases/OH-1")
+
+
+def test_what_is_wrong_is_said_at_its_field_and_nothing_is_lost() -> None:
+    wrong = InvalidInput([{"pointer": "/appointment/place", "rule": "required", "value": True}])
+    _, door = opened(FILE | {"actions": ["suspend"]}, {"cases.arrange_appointment": wrong}, **OFFICER)
+    answer = door.post(PAGE, data={"reason": "hearing", "on": "2027-01-04", "note": "Bring <it>."})
+    assert answer.status_code == 422
+    assert 'id="where-fault"' in answer.text
+    assert "Bring &lt;it&gt;." in answer.text
+
+
+def test_an_appointment_is_called_off_by_one_press() -> None:
+    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
+    door.post(PAGE, data={"does": "call-off", "note": "She is ill.", "_version": "2"})
+    assert rpc.of("cases.call_off_appointment") == [("OH-1", "She is ill.", [2])]
+
+
+def test_a_warning_is_a_question_and_nothing_typed_is_lost() -> None:
+    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": ["day-off"]}, **OFFICER)
+    typed = {"reason": "hearing", "on": "2027-01-03", "where": "Hall 2", "note": "Bring both.", "does": "arrange"}
+    question = door.post(PAGE, data=typed, headers={"Accept-Language": "en"}).text
+    assert "This is a day off." in question
+    assert 'name="note" value="Bring both."' in question
+    assert ">Bring both.</textarea>" in door.post(PAGE, data=typed | {"sure": "no"}).text
+    rpc.answers["cases.arrange_appointment"] = []
+    assert door.post(PAGE, data=typed | {"sure": "yes"}).status_code == 303
+    assert [call[-1] for call in rpc.of("cases.arrange_appointment")] == [True, False]

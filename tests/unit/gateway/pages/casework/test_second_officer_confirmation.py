@@ -1,0 +1,138 @@
+"""On the pages, an officer who would take something back from an applicant asks a colleague, who confirms it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, NotPermitted
+from gateway.i18n import CATALOGUES, LANGUAGES
+from tests.support.gateway.fakes import CASE, FILE, Door, FakeRpc, bearer, listed, make_door, web_session
+
+ENGLISH = {"Accept-Language": "en"}
+say = CATALOGUES["en"]
+PAGE = "/cases/OH-1"
+CLOSED = CASE | {"status": "closed", "decision": "approved", "sequence": 4}
+REQUEST = {
+    "id": "r-1",
+    "act": "reopen",
+    "reason": None,
+    "note": "The <wrong> person.",
+    "asked_at": "2026-11-01T02:03:04Z",
+    "is_own": False,
+    "asked_by": "Dan",
+    "may_confirm": True,
+}
+
+
+def officer(needed_for: tuple[str, ...] = ("reopen",), **request: Any) -> tuple[FakeRpc, Door]:
+    shared = {"needed_for": list(needed_for), "request": REQUEST | request if request else None}
+    file = FILE | {"case": CLOSED, "actions": ["deliver"], "assigned": "nobody", "second_officer": shared}
+    refused = {
+        name: NotPermitted(act, SECOND_OFFICER)
+        for name, act in (
+            ("cases.act_on_case", "reopen"),
+            ("cases.revoke_result", "revoke"),
+            ("cases.record_declaration_check", "untrue"),
+        )
+    }
+    rpc = FakeRpc(
+        {
+            "cases.get_case_file": file,
+            "cases.ask_second_officer": {"id": "r-1"},
+            "cases.confirm_for_colleague": None,
+            "cases.end_second_officer_request": None,
+            "rating.list_encounters": listed(),
+            "identity.get_web_session": web_session(roles=["officer"], department="civil-affairs"),
+        }
+        | refused
+    )
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "w-1")
+    return rpc, door
+
+
+def test_the_question_says_that_a_colleague_has_to_confirm() -> None:
+    rpc, door = officer()
+    assert 'value="reopen"' in door.get(PAGE, headers=ENGLISH).text
+    asked = door.post(f"{PAGE}/actions", data={"action": "reopen", "_version": "4"}, headers=ENGLISH).text
+    assert say("second-officer.needed") in asked
+    assert say("second-officer.ask") in asked
+    assert not rpc.of("cases.act_on_case")
+
+
+@pytest.mark.parametrize(
+    ("address", "posted", "asked"),
+    [
+        (
+            "actions",
+            {"action": "reopen", "reopen.reason": "wrong", "_version": "4"},
+            ("OH-1", "reopen", None, "wrong", [4], "张三"),
+        ),
+        ("result/revocation", {"reason": "error", "note": "wrong"}, ("OH-1", "revoke", "error", "wrong", None, "张三")),
+        (
+            "declarations/check",
+            {"outcome": "untrue", "check_note": "wrong"},
+            ("OH-1", "untrue", None, "wrong", None, "张三"),
+        ),
+    ],
+)
+def test_what_needs_two_officers_becomes_a_request(address: str, posted: dict[str, str], asked: tuple[Any]) -> None:
+    rpc, door = officer()
+    answer = door.post(f"{PAGE}/{address}", data=posted | {"sure": "yes"})
+    assert (answer.status_code, answer.headers["location"]) == (303, f"{PAGE}#second-officer")
+    assert rpc.of("cases.ask_second_officer") == [asked]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize(
+    ("act", "reason", "ends"),
+    [
+        ("reopen", None, "refusal.ends-reopen"),
+        ("revoke", "error", "sure.revoke-ends"),
+        ("untrue", None, "sure.untrue-ends"),
+    ],
+)
+def test_a_colleague_reads_who_asks_why_and_what_ends(act: str, reason: str | None, ends: str, language: str) -> None:
+    _, door = officer(act=act, reason=reason)
+    page, words = door.get(PAGE, headers={"Accept-Language": language}).text, CATALOGUES[language]
+    for text in (words("second-officer.asks", name="Dan"), words(ends), "The &lt;wrong&gt; person."):
+        assert text in page
+    assert words(f"second-officer.confirm-{act}") in page
+    assert 'name="action" value="reopen"' not in page
+
+
+def test_one_press_confirms_or_declines() -> None:
+    rpc, door = officer(is_own=False)
+    posted = {"request": "r-1", "_version": "4"}
+    assert door.post(f"{PAGE}/second-officer", data=posted | {"does": "confirm"}).status_code == 303
+    assert rpc.of("cases.confirm_for_colleague") == [("OH-1", "r-1", [4])]
+    assert door.post(f"{PAGE}/second-officer", data=posted | {"does": "end"}).status_code == 303
+    assert rpc.of("cases.end_second_officer_request") == [("OH-1", "r-1")]
+
+
+def test_the_asker_can_only_withdraw() -> None:
+    _, door = officer(is_own=True, may_confirm=False)
+    page = door.get(PAGE, headers=ENGLISH).text
+    assert say("second-officer.withdraw") in page
+    assert 'value="confirm"' not in page
+
+
+@pytest.mark.parametrize(
+    ("error", "status"), [(CaseChanged("OH-1", 5), 412), (ActionNotAllowed("confirm_taking_back", "closed"), 409)]
+)
+def test_a_colleague_who_is_late_is_told(error: Exception, status: int) -> None:
+    rpc, door = officer(is_own=False)
+    rpc.answers["cases.confirm_for_colleague"] = error
+    posted = {"request": "r-1", "_version": "4", "does": "confirm"}
+    answer = door.post(f"{PAGE}/second-officer", data=posted, headers=ENGLISH)
+    assert answer.status_code == status
+    assert say("case.changed-meanwhile") in answer.text
+
+
+def test_programs_are_refused_and_told_what_to_do() -> None:
+    _, door = officer()
+    answer = door.post("/api/v1/cases/OH-1/actions", json={"action": "reopen", "note": "x"}, headers=ENGLISH | bearer())
+    assert (answer.status_code, answer.json()["type"]) == (403, "urn:onehall:problem:not-permitted")
+    assert (answer.json()["needs"], answer.json()["detail"]) == (SECOND_OFFICER, say("problem.second-officer"))

@@ -1,0 +1,315 @@
+"""A visit at the counter: cards as readers type them, a form that is filed and accepted, and in whose name each call is
+made."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+
+from contracts.errors import (
+    ActionNotAllowed,
+    Fault,
+    InvalidInput,
+    NotFound,
+    ServiceUnavailable,
+    SessionEnded,
+    TooManyAttempts,
+)
+from contracts.identity_documents import recognized
+from gateway.pages.counter.card_reader import number_in
+from tests.support.gateway.applicant_client import EN, KEY, Filled, KeptDraft
+from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
+from tests.support.gateway.fakes import CASE, FILE, ITEM, Door, FakeRpc, documents_of, make_token
+
+NUMBER = "11010519491231002X"
+MATTER = {"item": ITEM["code"], "item_name": ITEM["name"], "number": "OH-1", "on": None, "status": "submitted"}
+PAPERS = [{"code": "lease", "name": {"en": "Lease"}}]
+NAMELESS = Fault(pointer="/name", rule="required", value=None)
+
+
+def in_whose_name(rpc: FakeRpc, method: str) -> list[tuple[str, str | None]]:
+    return [(actor.subject, actor.act) for name, _, actor in rpc.calls if name == method and actor]
+
+
+def test_who_calls_is_answered_without_a_card_and_the_visit_stays_open() -> None:
+    rpc, door = serving()
+    there = door.post("/hall/visits", data={"id_number": " 2026 1202 0000 0000 00 "}, headers=EN)
+    assert (there.status_code, there.headers["location"]) == (303, "/cases/202612020000000000")
+    assert not rpc.of("identity.end_visit")
+    assert not rpc.of("identity.prove_presence")
+
+
+@pytest.mark.parametrize(
+    "reading",
+    [
+        NUMBER,
+        NUMBER.lower(),
+        f";ID={NUMBER}?",
+        f"%{NUMBER}",
+        "１１０１０５１９４９１２３１００２Ｘ",
+        f"张晓兰 女 汉 19491231 {NUMBER} 20200101",
+    ],
+)
+def test_a_reader_may_put_something_around_the_number(reading: str) -> None:
+    assert recognized(number_in(reading)) == ("id_number", NUMBER)
+
+
+@pytest.mark.parametrize("typed", ["DEU C01X00T47", "H12345678", "110105194912310021", f"{NUMBER} {ANOTHER}"])
+def test_other_documents_and_what_is_unclear_stay_as_they_are(typed: str) -> None:
+    assert number_in(typed) == typed
+
+
+def test_whoever_has_no_account_is_asked_for_the_name_only() -> None:
+    registered = {"presence_token": "p-1"}
+    answers = {"identity.prove_presence": NotFound("person"), "identity.open_visit": "v-2"}
+    rpc, door = serving(**answers, **{"identity.register_at_counter": registered})
+    page = door.post("/hall/visits", data={"id_number": NUMBER}, headers=EN)
+    assert page.status_code == 404
+    assert NUMBER not in page.text
+    assert rpc.of("identity.end_visit") == [("v-1",)], "the visit of the person before has ended"
+    card = page.text.partition('name="sealed_card" value="')[2].partition('"')[0]
+    begun = door.post("/hall/visits", data={"sealed_card": card, "name": "张晓兰"}, headers=EN)
+    assert begun.headers["location"] == "/hall/visit/"
+    assert rpc.of("identity.register_at_counter") == [(NUMBER, "张晓兰", {})]
+
+
+@pytest.mark.parametrize(
+    ("address", "typed", "method", "refusal"),
+    [
+        ("/hall/visits", {"id_number": "1"}, "prove_presence", InvalidInput([])),
+        ("/hall/visits", {"id_number": NUMBER}, "prove_presence", TooManyAttempts(60)),
+        ("/hall/visits", {"id_number": NUMBER}, "prove_presence", NotFound("person")),
+        ("/hall/visits", {"id_number": NUMBER}, "prove_presence", ServiceUnavailable("identity")),
+        ("/hall/visits", {"id_number": NUMBER, "name": ""}, "register_at_counter", InvalidInput([NAMELESS])),
+        ("/hall/visits", {"challenge": "c", "code": "1"}, "prove_presence_by_code", InvalidInput([])),
+        ("/hall/codes", {"phone": "1"}, "send_presence_code", InvalidInput([])),
+        ("/hall/recovery", {"id_number": NUMBER}, "recover_at_counter", NotFound("account")),
+    ],
+)
+@pytest.mark.parametrize("is_identity_away", [False, True])
+def test_whatever_follows_another_card_the_visit_before_has_ended(
+    address: str, typed: dict[str, str], method: str, refusal: Exception, *, is_identity_away: bool
+) -> None:
+    rpc, door = serving(**{f"identity.{method}": refusal})
+    if is_identity_away:
+        rpc.answers["identity.end_visit"] = ServiceUnavailable("identity")
+    refused = door.post(address, data=typed, headers=EN)
+    assert refused.status_code >= 400
+    assert rpc.of("identity.end_visit") == [("v-1",)]
+    assert 'onehall_visit=""' in refused.headers["set-cookie"], "the browser cannot open the former visit any more"
+
+
+def ask_about_unsent(door: Door) -> Filled:
+    """Read another card while a form is open that was not sent. Return the form of the page that asks about it."""
+    page = door.post("/hall/visits", data={"id_number": NUMBER, "unsent_at": FORM}, headers=EN)
+    assert NUMBER not in page.text
+    lives = re.search("onehall_visit=v-1;.* Max-Age=([0-9]+);", page.headers["set-cookie"])
+    assert lives
+    assert int(lives[1]) <= 10, "after the last save of the draft, only the page itself can open the visit again"
+    del door.cookies["onehall_visit"]
+    return Filled(page.text, "unsent")
+
+
+def test_the_next_card_ends_the_visit_after_a_question_if_something_is_unsent() -> None:
+    rpc, door = serving(**{"identity.prove_presence": {"presence_token": "p-1"}, "identity.open_visit": "v-2"})
+    asked = ask_about_unsent(door)
+    assert rpc.of("identity.prove_presence") == []
+    assert door.get("/hall/visit/", headers=EN).headers["location"] == "/hall/"
+    begun = door.post("/hall/visits", data=asked.fields, headers=EN)
+    assert begun.headers["location"] == "/hall/visit/"
+    assert begun.cookies["onehall_visit"] == "v-2"
+    assert rpc.of("identity.prove_presence") == [(NUMBER,)]
+    assert rpc.of("identity.end_visit") == [("v-1",)]
+
+
+def test_the_clerk_can_go_back_to_what_is_unsent() -> None:
+    rpc, door = serving()
+    back = door.post("/hall/visits/former", data=ask_about_unsent(door).fields, headers=EN)
+    assert (back.headers["location"], back.cookies["onehall_visit"]) == (FORM, "v-1")
+    assert rpc.of("identity.end_visit") == []
+    # nobody else's page opens a visit
+    for card in ("", "forged"):
+        answer = door.post("/hall/visits/former", data={"sealed_card": card, "left": FORM}, headers=EN)
+        assert (answer.headers["location"], answer.cookies.get("onehall_visit")) == ("/hall/", None)
+
+
+def test_a_visit_shows_cases_with_their_next_act_and_services_with_two_calls() -> None:
+    matter = MATTER | {"next": "accept", "papers": PAPERS, "due": {"on": None}}
+    services = [{"code": "residence-permit", "name": {"en": "Residence permit"}, "online": True}]
+    offered = {"popular": services, "themes": [], "total": 1}
+    rpc, door = serving(**{"cases.get_counter": [matter], "cases.get_offered_at": offered})
+    page = door.get("/hall/visit/", headers=EN).text
+    assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == [
+        "cases.get_counter",
+        "cases.get_offered_at",
+    ]
+    assert "Look at the originals: Lease" in page
+    assert 'formaction="/hall/visit/items/residence-permit/form"' in page
+
+
+@pytest.mark.parametrize(
+    ("action", "name", "details"),
+    [
+        ("accept", ("clerk-1", None), {"seen": ["lease"]}),
+        ("deliver", ("clerk-1", None), {"way": "counter"}),
+        ("correct", ("sub-1", "clerk-1"), {"seen": ["lease"]}),
+    ],
+)
+def test_the_clerk_accepts_and_hands_over_in_their_own_name(action: str, name: Any, details: dict[str, Any]) -> None:
+    rpc, door = serving()
+    done = door.post("/hall/visit/cases/OH-1/next", data={"action": action, "seen": "lease"}, headers=EN)
+    assert done.status_code == 303
+    assert rpc.of("cases.act_on_case") == [("OH-1", action, None, None, details)]
+    assert in_whose_name(rpc, "cases.act_on_case") == [name]
+
+
+def test_a_case_that_has_moved_on_is_told() -> None:
+    _, door = serving(**{"cases.act_on_case": ActionNotAllowed("accept", "closed")})
+    page = door.post("/hall/visit/cases/OH-1/next", data={"action": "accept"}, headers=EN)
+    assert page.status_code == 409
+    assert "This application has changed, so nothing was done." in page.text
+
+
+def test_a_form_is_filed_for_the_person_and_accepted_by_the_clerk() -> None:
+    rpc, door = serving(**KeptDraft().answers)
+    done = filing(rpc, door, wish="accept", _every_paper="1")
+    assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
+    assert in_whose_name(rpc, "cases.submit_case") == [("sub-1", "clerk-1")]
+    assert in_whose_name(rpc, "cases.act_on_case") == [("clerk-1", None)]
+
+
+def test_a_case_that_cannot_be_accepted_here_is_filed_all_the_same() -> None:
+    rpc, door = serving(**KeptDraft().answers, **{"cases.act_on_case": ActionNotAllowed("accept", "submitted")})
+    done = filing(rpc, door, wish="accept", _every_paper="1")
+    assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
+
+
+CHANGED = {"revision": 5, "conflicts": [], "changed": {"full_name": "张三丰"}}
+TWICE = CHANGED | {
+    "conflicts": [{"field": "full_name", "stands": "张三丰", "refused": "张三", "channel": "app"}],
+    "changed": {},
+}
+
+
+@pytest.mark.parametrize(("saved", "says"), [(CHANGED, "answers have just been changed"), (TWICE, "“张三丰”")])
+def test_a_clerk_files_no_older_answer_over_a_newer_one(saved: dict[str, Any], says: str) -> None:
+    kept = KeptDraft()
+    rpc, door = serving(**kept.answers)
+    rpc.answers["cases.save_draft"] = saved
+    page = filing(rpc, door, wish="accept", _every_paper="1")
+    assert page.status_code == 409
+    assert says in page.text
+    assert rpc.of("cases.submit_case") == []
+    rpc.answers["cases.save_draft"] = kept.save
+    done = door.post(FORM, data=Filled(page.text).fields | ANSWERS | {"wish": "submit"}, headers=EN)
+    assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
+    [(*_, said)] = rpc.of("cases.submit_case")
+    assert said["revision"] == kept.draft["revision"]
+
+
+def test_a_form_whose_draft_is_gone_is_filed_all_the_same() -> None:
+    rpc, door = serving(**KeptDraft().answers | {"cases.save_draft": NotFound("draft", KEY)})
+    assert filing(rpc, door, wish="submit").headers["location"] == "/hall/visit/cases/OH-1/receipt"
+
+
+def test_who_scans_papers_in_between_loses_nothing() -> None:
+    draft = KeptDraft()
+    rpc, door = serving(**draft.answers)
+    assert filing(rpc, door, wish="scan").headers["location"].endswith(f"/drafts/{KEY}/documents")
+    assert draft.form["full_name"] == ANSWERS["full_name"]
+    assert rpc.of("cases.submit_case") == []
+
+
+def test_enter_in_a_field_files_nothing() -> None:
+    rpc, door = serving(**KeptDraft().answers)
+    page = filing(rpc, door)
+    assert page.status_code == 200
+    assert 'value="张三"' in page.text
+    assert rpc.of("cases.submit_case") == []
+
+
+def test_what_is_wrong_stands_at_its_field_and_nothing_is_accepted() -> None:
+    fault = {"pointer": "/form/full_name", "rule": "required", "value": True}
+    rpc, door = serving(**KeptDraft().answers, **{"cases.submit_case": InvalidInput([fault])})
+    page = filing(rpc, door, wish="accept", _every_paper="1")
+    assert page.status_code == 422
+    assert 'href="#full_name"' in page.text
+    assert rpc.of("cases.act_on_case") == []
+
+
+def test_papers_that_nobody_has_seen_keep_a_case_from_being_accepted() -> None:
+    asked = {"code": "lease", "name": {"en": "Lease"}, "required": True, "source": "applicant"}
+    item = ITEM | {"documents": [asked]}
+    kept = KeptDraft(item, documents=documents_of({"code": "lease", "types": ["pdf"]}, missing=["lease"]))
+    rpc, door = serving(**kept.answers)
+    page = filing(rpc, door, wish="accept")
+    assert page.status_code == 422
+    assert 'href="#file-lease"' in page.text
+    assert rpc.of("cases.submit_case") == []
+    assert filing(rpc, door, wish="submit").status_code == 303
+    assert rpc.of("cases.act_on_case") == []
+
+
+def test_nothing_is_done_in_the_name_of_a_clerk_whose_session_is_over() -> None:
+    rpc, door = serving(**KeptDraft().answers)
+    page = door.get(FORM, headers=EN)
+    rpc.answers |= {"identity.get_web_session": SessionEnded(), "identity.keep_unsent_form": "u-1"}
+    typed = Filled(page.text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
+    # the clerk signs in again, and the person's form is filled in as before
+    assert door.post(FORM, data=typed, headers=EN).headers["location"] == "/hall/?unsent=u-1"
+    assert rpc.of("cases.submit_case") == []
+
+
+def test_nobody_is_asked_to_rate_in_the_place_of_somebody_who_is_not_there() -> None:
+    case = CASE | {"progress_code": "abcde-fghjk"}
+    rpc, door = serving(**{"cases.get_case": case, "cases.get_case_file": FILE | {"case": case}})
+    receipt, screen = "/hall/visit/cases/OH-1/receipt", "/hall/visit/cases/OH-1/screen"
+    for acr, status in (("3", 200), ("2", 409)):
+        token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"}, acr=acr)
+        rpc.answers["identity.get_visit"] |= {"access_token": token}
+        door.cookies.set("onehall_visit", f"v-{acr}")
+        assert (screen in door.get(receipt, headers=EN).text) == (status == 200)
+        assert door.get(screen, headers=EN).status_code == status
+
+
+def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
+    case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": "accepted"}
+    _, door = serving(**{"cases.get_case_file": FILE | {"case": case}})
+    page = door.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    assert "abcd-efgh-jkmn" in page
+    assert "oh-qr__svg" in page
+    assert "Submitted and accepted" in page
+
+
+@pytest.mark.parametrize(
+    ("status", "events", "title"),
+    [
+        ("not_accepted", ["not-accepted"], "Not accepted"),
+        ("withdrawn", ["withdrawn"], "Application withdrawn"),
+        ("lapsed", ["correction-requested", "lapsed"], "Application ended without an answer"),
+        ("correction_requested", ["correction-requested"], "Submitted"),
+        ("correction_requested", ["accepted", "correction-requested"], "Submitted and accepted"),
+        ("provisionally_accepted", ["provisionally-accepted"], "Accepted, with documents to follow"),
+    ],
+)
+def test_a_receipt_can_be_printed_again_with_its_true_title(status: str, events: list[str], title: str) -> None:
+    history = [FILE["history"][0] | {"event": f"case.{event}"} for event in events]
+    case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": status}
+    _, door = serving(**{"cases.get_case_file": FILE | {"case": case, "history": history}})
+    receipt = "/hall/visit/cases/OH-1/receipt"
+    assert f'href="{receipt}"' in door.get("/hall/visit/cases/OH-1").text
+    assert f'id="receipt">{title}</h1>' in door.get(receipt, headers=EN).text
+
+
+def test_a_clerk_confirms_a_step_for_the_person() -> None:
+    matter = {"next": "wait", "number": "OH-1", "item_name": CASE["item_name"], "step": {"en": "Pay"}, "sequence": 4}
+    rpc, door = serving(**{"cases.get_counter": [matter], "cases.act_on_case": CASE})
+    page = door.get("/hall/visit/", headers=EN).text
+    assert "Waiting for the applicant: Pay" in page
+    assert 'href="/hall/visit/cases/OH-1/receipt"' in page
+    done = door.post("/hall/visit/cases/OH-1/next", data={"action": "finish_step", "_version": "4"})
+    assert done.headers["location"] == "/hall/visit/?done=finish_step"
+    assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [4])]
+    assert in_whose_name(rpc, "cases.act_on_case") == [("sub-1", "clerk-1")]

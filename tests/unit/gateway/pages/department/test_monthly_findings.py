@@ -1,0 +1,235 @@
+"""The page that says what to mend: the findings that hit most people, each with its number and its evidence."""
+
+import re
+from typing import Any
+
+import pytest
+
+from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
+from tests.support.checks import workbooks
+from tests.support.gateway.fakes import NAME, Door, FakeRpc
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.statistics import FIGURES
+
+STEP = {"zh-Hans": "审核居住情况", "zh-Hant": "審核居住情況", "en": "Checking the residence"}
+PHOTO = {"zh-Hans": "申请人照片", "zh-Hant": "申請人相片", "en": "Photo of the applicant"}
+ITEM = {"item": "residence-permit", "item_name": NAME, "changed": None}
+SLOW = ITEM | {
+    "found": "2026-11.slow.residence-permit.decide.staff",
+    "kind": "slow",
+    "step": "decide",
+    "step_name": STEP,
+    "awaited": "staff",
+    "whom": None,
+    "days": 9,
+    "allowed_days": 7,
+    "count": 31,
+    "month_before": 12,
+    "year_before": None,
+}
+DOCUMENT = ITEM | {
+    "found": "2026-11.document.residence-permit.photo.not-accepted",
+    "kind": "document",
+    "document": "photo",
+    "document_name": PHOTO,
+    "why": "not-accepted",
+    "count": 14,
+    "month_before": 0,
+    "year_before": 2,
+    "changed": {"on": "2026-11-05", "before": 0.031, "after": 0.124},
+}
+COUNTER = (
+    ITEM
+    | {"found": "2026-11.counter.residence-permit", "kind": "counter", "count": 10}
+    | dict.fromkeys(("month_before", "year_before"))
+)
+FOUND: dict[str, Any] = {
+    "month": "2026-11",
+    "department": "civil-affairs",
+    "region": None,
+    "region_name": None,
+    "as_of": "2026-12-01T02:03:04Z",
+    "findings": [SLOW, DOCUMENT, COUNTER],
+    "searches": [{"words": "租房补贴", "count": 11, "month_before": None, "year_before": None}],
+}
+PARKING = {
+    "group": "messages.parking",
+    "about": "messages",
+    "word": {"zh-Hans": "停车", "zh-Hant": "停車", "en": "parking"},
+    "people": 12,
+    "month_before": None,
+    "year_before": None,
+    "sentences": ["门口<没有>地方停车。"],
+}
+SAID: dict[str, Any] = {"month": "2026-11", "as_of": "2026-12-01", "groups": [PARKING]}
+NOTHING = FOUND | {"findings": [], "searches": []}
+OPERATOR = {"roles": ["operator"], "department": None}
+
+
+def opened(found: Any = FOUND, said: Any = SAID, **claims: Any) -> tuple[FakeRpc, Door]:
+    claims = {"roles": ["officer", "supervisor"], "department": "civil-affairs"} | claims
+    return signed_in({"cases.get_findings": found, "rating.get_said": said}, **claims)
+
+
+def headings(page: str) -> list[str]:
+    return re.findall(r"<h2 class=\"govuk-heading-m\">(.*?)</h2>", page)
+
+
+def test_the_three_that_hit_most_people_come_first_whoever_has_found_them() -> None:
+    rpc, door = opened()
+    page = door.get("/work/mend").text
+    assert headings(page) == ["加快“审核居住情况”", "说清“申请人照片”怎样才合格", "解决“停车”的问题"]
+    assert re.findall(r"<strong>(\d+)</strong>", page) == ["31", "14", "12"]
+    assert rpc.of("cases.get_findings") == rpc.of("rating.get_said") == [(None, None)]
+
+
+def test_each_leads_to_the_very_cases_and_texts_and_to_what_can_be_changed() -> None:
+    page = opened()[1].get("/work/mend").text
+    assert 'href="/cases?found=2026-11.slow.residence-permit.decide.staff"' in page
+    assert 'href="/work#colleagues"' in page
+    assert 'href="/work/said?group=messages.parking&amp;month=2026-11"' in page
+    assert 'href="/items/residence-permit#documents"' in page
+    assert "由运维人员发布" in page
+    assert "门口&lt;没有&gt;地方停车。" in page
+
+
+@pytest.mark.parametrize(
+    ("awaited", "whom", "address"),
+    [
+        ("department", "police", "/cases?handler=police&amp;item="),
+        (
+            "register",
+            "hospital",
+            "/cases?handler=civil-affairs&amp;item=",
+        ),
+        ("applicant", None, '/items/residence-permit"'),
+    ],
+)
+def test_a_slow_step_leads_to_whoever_can_speed_it_up(awaited: str, whom: str | None, address: str) -> None:
+    slow = FOUND | {"findings": [SLOW | {"awaited": awaited, "whom": whom}]}
+    assert f'href="{address}' in opened(slow)[1].get("/work/mend").text
+    # operators share out no work, and call nobody
+    page = opened(slow, **OPERATOR)[1].get("/work/mend?department=civil-affairs").text
+    assert (f'href="{address}' in page) is (awaited == "applicant")
+
+
+@pytest.mark.parametrize("awaited", ["staff", "applicant", "department", "register"])
+def test_the_days_of_a_slow_step_are_told_as_those_of_the_late_cases(awaited: str) -> None:
+    """Cases in time are not in the median, and it has the days of everybody for whom a step waited."""
+    page = opened(FOUND | {"findings": [SLOW | {"awaited": awaited, "whom": "police"}]})[1].get("/work/mend").text
+    assert "应在 7 天内办完，这些办件一般用了 9 天，主要是在等" in page
+
+
+def test_a_document_that_nobody_scanned_is_not_mended_by_telling_applicants_more() -> None:
+    page = opened(FOUND | {"findings": [DOCUMENT | {"why": "only-seen"}]})[1].get("/work/mend").text
+    assert "看过“申请人照片”原件，就当场扫描" in page
+    assert "/items/residence-permit" not in page
+
+
+def test_figures_that_do_not_exist_yet_are_left_out_and_none_is_a_figure() -> None:
+    page = opened()[1].get("/work/mend").text
+    assert page.count("2026年10月：") == 2
+    assert "2026年10月：0" in page
+    assert page.count("2025年11月：") == 1
+    assert "2026年11月5日起" in page
+    assert "之前占 3.1 %，之后占 12.4 %" in page
+
+
+def test_what_hits_fewer_than_ten_is_no_finding() -> None:
+    few = [each | {"count": 9} for each in FOUND["findings"]]
+    said = SAID | {"groups": [PARKING | {"people": 9}]}
+    page = opened(FOUND | {"findings": few, "searches": []}, said)[1].get("/work/mend").text
+    assert headings(page) == []
+    assert "没有突出的问题。" in page
+
+
+def test_each_subject_is_named_once() -> None:
+    counters = [COUNTER | {"found": f"2026-11.counter.item-{n}", "count": 500 + n} for n in range(5)]
+    said = SAID | {"groups": [PARKING | {"people": 40}, PARKING | {"about": "ratings", "people": 35}]}
+    page = opened(FOUND | {"findings": [*counters, SLOW]}, said)[1].get("/work/mend").text
+    assert re.findall(r"<strong>(\d+)</strong>", page) == ["504", "40", "31"]
+
+
+def test_a_finding_of_a_newer_release_is_left_out() -> None:
+    page = opened(FOUND | {"findings": [SLOW | {"kind": "new", "count": 99}]})[1].get("/work/mend").text
+    assert re.findall(r"<strong>(\d+)</strong>", page) == ["12", "11"]
+
+
+@pytest.mark.parametrize(("found", "told"), [(FOUND, "加快“审核居住情况”"), (NOTHING, "办件中没有突出的问题。")])
+def test_without_ratings_the_rest_is_shown_and_what_is_missing_is_said(found: Any, told: str) -> None:
+    page = opened(found, ServiceUnavailable("rating"))[1].get("/work/mend")
+    assert page.status_code == 200
+    assert told in page.text
+    assert "暂时无法显示评价和留言反映的问题" in page.text
+
+
+def test_operators_see_numbers_and_no_texts() -> None:
+    rpc, door = opened(**OPERATOR)
+    page = door.get("/work/mend?department=civil-affairs").text
+    assert rpc.of("cases.get_findings") == rpc.of("rating.get_said") == [(None, "civil-affairs")]
+    assert headings(page)[2] == "解决“停车”的问题"
+    # they may only download lists of cases, and a list on a page has their own ones
+    assert 'href="/cases/export?found=2026-11.slow.residence-permit.decide.staff&amp;department=civil-affairs"' in page
+    assert "地方停车。" not in page
+    assert "/work/said" not in page
+    assert 'href="/work/mend?month=2026-10&amp;department=civil-affairs"' in page
+
+
+def test_people_look_back_month_by_month_but_not_into_a_month_that_is_not_over() -> None:
+    last = opened()[1].get("/work/mend").text
+    assert "month=2026-10" in last
+    assert "month=2026-12" not in last
+    former = opened(FOUND | {"month": "2026-01"})[1].get("/work/mend?month=2026-01").text
+    assert "month=2025-12" in former
+    assert "month=2026-02" in former
+
+
+def test_a_month_that_is_none_is_said_and_the_last_one_shown() -> None:
+    def answer(month: Any, _: Any) -> Any:
+        if month:
+            raise InvalidInput([Fault(pointer="/month", rule="format", value="month")])
+        return FOUND
+
+    page = opened(answer)[1].get("/work/mend?month=November")
+    assert page.status_code == 422
+    assert "2026-11" in page.text
+    assert headings(page.text)
+
+
+def test_who_may_not_see_the_figures_is_told_so() -> None:
+    assert opened(NotPermitted("get_findings"), roles=["officer"])[1].get("/work/mend").status_code == 403
+
+
+def test_the_workbook_has_all_findings() -> None:
+    answer = opened()[1].get("/work/mend.xlsx?month=2026-11")
+    first, *rows = workbooks.opened(answer.content).iter_rows(values_only=True)
+    assert first[2:] == ("单位", "2026年11月", "2026年10月", "2025年11月")
+    assert [row[3:] for row in rows] == [
+        (31, 12, None),
+        (14, 0, 2),
+        (12, None, None),
+        (11, None, None),
+        (10, None, None),
+    ]
+    assert rows[0][0] == "加快“审核居住情况”"
+    assert opened(said=ServiceUnavailable("rating"))[1].get("/work/mend.xlsx").status_code == 503
+
+
+@pytest.mark.parametrize("address", ["/work", "/work/statistics"])
+def test_supervisors_are_one_click_away(address: str) -> None:
+    answers = {
+        "cases.list_work": {"items": [], "next": None, "counts": {}},
+        "rating.get_work_counts": {},
+        "cases.get_case_statistics": FIGURES,
+    }
+    for roles, is_linked in ((["officer", "supervisor"], True), (["officer"], False)):
+        _, door = signed_in(answers, roles=roles, department="civil-affairs")
+        assert ('href="/work/mend"' in door.get(address).text) is is_linked
+
+
+def test_the_last_whole_month_can_be_reached_from_the_first_hour_of_the_next_one() -> None:
+    # in UTC it is still November
+    of_october = FOUND | {"month": "2026-10", "as_of": "2026-11-30T16:30:00Z"}
+    assert 'href="/work/mend?month=2026-11"' in opened(of_october)[1].get("/work/mend?month=2026-10").text
+    of_november = of_october | {"month": "2026-11"}
+    assert "month=2026-12" not in opened(of_november)[1].get("/work/mend").text

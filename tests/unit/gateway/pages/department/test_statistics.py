@@ -1,0 +1,128 @@
+"""The figures at the gateway: they take one call, and the tables say everything that the bars show."""
+
+import io
+from typing import Any
+
+import pytest
+from openpyxl import load_workbook
+
+from contracts.errors import Fault, InvalidInput
+from tests.support.gateway.fakes import NAME, FakeRpc, bearer, make_door
+from tests.support.gateway.sessions import signed_in
+from tests.support.gateway.statistics import COUNTS, FIGURES
+
+SHARES = {"corrected": {"share": 0.39, "bound": None}, "refused": {"share": 0.1, "bound": "at_most"}}
+GROUP = {"trait": "age", "value": "from-60", "decided": 410, **SHARES, "at_counter": None, "days": 6}
+WORSE = FIGURES | {
+    "fairness": [{"item": "residence-permit", "item_name": NAME, "groups": [GROUP | {"worse": ["corrected", "days"]}]}]
+}
+
+
+def test_the_api_asks_once() -> None:
+    rpc = FakeRpc({"cases.get_case_statistics": FIGURES})
+    answer = make_door(rpc).get("/api/v1/statistics/cases?from=2026-01&item=x", headers=bearer())
+    assert answer.json() == FIGURES
+    assert rpc.of("cases.get_case_statistics") == [(None, "x", "2026-01", None, None)]
+
+
+def test_the_page_says_in_tables_what_the_bars_show() -> None:
+    rpc, door = signed_in({"cases.get_case_statistics": FIGURES}, roles=["officer"], department="civil-affairs")
+    page = door.get("/work/statistics?from=2025-12").text
+    assert rpc.of("cases.get_case_statistics") == [(None, None, "2025-12", None, None)]
+    assert "97.5 %" in page
+    assert page.count("<caption") == 4
+    assert "2 小时" in page
+    assert page.count('class="oh-bar"') == page.count('aria-hidden="true" focusable="false"><rect') == 4
+    assert 'href="/cases?handler=civil-affairs&amp;status=open&amp;due=overdue"' in page
+
+
+def test_lists_behind_the_figures_have_only_the_cases_that_were_counted() -> None:
+    """Clerks see the cases of all departments and halls, and operators have no list on a page."""
+    answers = {"cases.get_case_statistics": FIGURES | {"region": "511602", "region_name": NAME}}
+    _, door = signed_in(answers, roles=["clerk", "officer"], department="civil-affairs", region="511602")
+    page = door.get("/work/statistics").text
+    assert 'href="/cases?item=residence-permit&amp;department=civil-affairs&amp;region=511602"' in page
+    assert 'href="/cases?handler=civil-affairs&amp;status=open&amp;due=overdue&amp;region=511602"' in page
+    _, door = signed_in(answers, roles=["operator"], department=None)
+    assert 'href="/cases?' not in door.get("/work/statistics?department=civil-affairs").text
+
+
+def test_months_are_said_in_words() -> None:
+    _, door = signed_in({"cases.get_case_statistics": FIGURES}, roles=["officer"], department="civil-affairs")
+    page = door.get("/work/statistics").text
+    assert "2025年12月 至 2026年11月" in page
+    assert ">2026年10月<" in page
+
+
+def test_each_region_leads_to_its_figures_and_back() -> None:
+    regions = [{"region": code, "region_name": NAME, **COUNTS} for code in ("511602", "511603")]
+    rpc, door = signed_in(
+        {"cases.get_case_statistics": FIGURES | {"regions": regions, "region": "511602", "region_name": NAME}},
+        roles=["officer"],
+        department="civil-affairs",
+    )
+    page = door.get("/work/statistics?region=511602&from=2025-12").text
+    assert rpc.of("cases.get_case_statistics") == [(None, None, "2025-12", None, "511602")]
+    assert 'href="/work/statistics?region=511603&amp;from=2025-12&amp;until=2026-11"' in page
+    assert 'href="/work/statistics?from=2025-12&amp;until=2026-11"' in page
+    assert "status=open&amp;due=overdue&amp;region=511602" in page
+
+
+def test_a_month_that_is_none_is_said_at_its_field() -> None:
+    def answer(_: Any, __: Any, since: Any, *___: Any) -> Any:
+        if since:
+            raise InvalidInput([Fault(pointer="/from", rule="format", value="month")])
+        return FIGURES
+
+    _, door = signed_in({"cases.get_case_statistics": answer}, roles=["officer"], department="civil-affairs")
+    # some browsers have no field for months, so people type them in any form
+    for typed in ("x", "December of last year"):
+        page = door.get("/work/statistics", params={"from": typed})
+        assert page.status_code == 422
+        assert 'id="from-fault"' in page.text
+        assert f'value="{typed}"' in page.text
+
+
+def test_the_page_names_who_fares_worse() -> None:
+    _, door = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
+    page = door.get("/work/statistics", headers={"Accept-Language": "en"}).text
+    assert "60 and older" in page
+    assert "<strong>39\u00a0%</strong>" in page
+    assert "at most 10\u00a0%" in page
+    assert "<strong>6</strong>" in page
+    # the API has no such figures, because programs could ask for them day after day
+    assert (
+        "fairness"
+        not in make_door(FakeRpc({"cases.get_case_statistics": WORSE}))
+        .get("/api/v1/statistics/cases", headers=bearer())
+        .json()
+    )
+
+
+def test_the_tables_are_also_a_workbook() -> None:
+    rpc, door = signed_in({"cases.get_case_statistics": FIGURES}, roles=["officer"], department="civil-affairs")
+    address = "/work/statistics.xlsx?from=2025-12&amp;until=2026-11"
+    assert address in door.get("/work/statistics", headers={"Accept-Language": "en"}).text
+    answer = door.get(address.replace("&amp;", "&"), headers={"Accept-Language": "en"})
+    assert rpc.of("cases.get_case_statistics")[-1] == (None, None, "2025-12", "2026-11", None)
+    cases, documents = load_workbook(io.BytesIO(answer.content))
+    headings, total, *rows = cases.iter_rows(values_only=True)
+    assert (headings[2], total[0]) == ("Submitted", "Total")
+    assert total[2:] == (*[7] * 8, 7, 0.975, 1, 3, 9)
+    assert [row[2] for row in rows] == [7, 0, 7, 7], "two months, a service and a channel"
+    assert rows[0][-5:] == (None,) * 5
+    assert documents.title == "Requests for documents"
+    assert list(documents.iter_rows(min_row=2, values_only=True)) == [
+        ("Total", None, 9, 5, 3, 2, 1, 1.94),
+        ("Residence permit", "Civil Affairs", 9, 5, 3, 2, 1, 1.94),
+    ]
+
+
+@pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant", "en"])
+def test_the_workbook_does_not_say_who_fares_worse(language: str) -> None:
+    _, door = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
+    headers = {"Accept-Language": language}
+    assert "<strong>39\u00a0%</strong>" in door.get("/work/statistics", headers=headers).text
+    book = load_workbook(io.BytesIO(door.get("/work/statistics.xlsx", headers=headers).content))
+    assert len(book.sheetnames) == 2
+    assert not {0.39, 410} & {value for sheet in book for row in sheet.values for value in row}

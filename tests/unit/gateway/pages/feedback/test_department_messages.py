@@ -1,0 +1,223 @@
+"""Messages to departments at the gateway: which department gets them, and pages on which typed text is never lost."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from contracts.errors import Fault, InvalidInput, NotPermitted, TooManyAttempts
+from gateway.input_limits import MAX_MESSAGE
+from gateway.pages.feedback import message_form
+from services.rating.messages import domain
+from services.rating.tickets.domain import MAX_TEXT
+from tests.support.gateway.department_messages import FOUND, MESSAGE, OF_PARKS, OFFICERS, SEEN_BY_OFFICER, THREAD
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_door
+from tests.support.gateway.sessions import signed_in
+
+NOTHING: dict[str, Any] = {"items": [], "next": None}
+WRITING = {"kind": "question", "text": "Where?"}
+FORM = {"kind": "question", "text": "<b>Where?</b>", "key": "k-1", "public": "1"}
+
+
+@pytest.mark.parametrize("address", ["/messages", "/work/messages"])
+@pytest.mark.parametrize(("thread", "form"), [(THREAD, "/messages"), (SEEN_BY_OFFICER, "/work/messages")])
+def test_everybody_gets_the_page_that_is_theirs_at_both_addresses(
+    address: str, thread: dict[str, Any], form: str
+) -> None:
+    _, door = signed_in({"rating.get_message": thread, "cases.list_items": FOUND}, **OF_PARKS)
+    page = door.get(f"{address}/{MESSAGE['id']}")
+    assert page.status_code == 200
+    assert f'action="{form}/{MESSAGE["id"]}"' in page.text
+
+
+def test_the_gateway_knows_the_words_and_limits_of_rating() -> None:
+    assert message_form.KINDS == domain.KINDS
+    assert MAX_MESSAGE == MAX_TEXT
+
+
+def test_the_text_finds_the_department() -> None:
+    rpc = FakeRpc({"cases.list_items": FOUND, "rating.write_message": THREAD})
+    answer = make_door(rpc).post("/api/v1/messages", json=WRITING, headers=bearer() | {"Idempotency-Key": "k-1"})
+    assert (answer.status_code, answer.headers["location"]) == (201, "/api/v1/messages/k7mq-4xhd-w2pn")
+    [(message, competent, case, key)] = rpc.of("rating.write_message")
+    assert (message["text"], competent, case, key) == (
+        "Where?",
+        {"department": "civil-affairs", "region": "511602"},
+        None,
+        "k-1",
+    )
+    assert len(rpc.calls) - len(rpc.of("identity.answer_protocol")) == 2
+
+
+@pytest.mark.parametrize("resembling", [[], [{"department": "market-regulation", "region": "511602"}]])
+def test_what_others_do_and_what_nobody_offers_goes_to_the_front_office(resembling: list[dict[str, Any]]) -> None:
+    """If two departments fit, the one with more services gets the message. The writer does not have to know who is
+    competent."""
+    offered = [{"department": each, "region": "511602"} for each in ("housing", "civil-affairs", "civil-affairs")]
+
+    def list_items(q: str | None, *_: object) -> dict[str, Any]:
+        return {"items": resembling if q else offered, "elsewhere": [{}] if resembling and q else []}
+
+    rpc = FakeRpc({"cases.list_items": list_items, "rating.write_message": THREAD})
+    assert make_door(rpc).post("/api/v1/messages", json=WRITING, headers=bearer()).is_success
+    competent = rpc.of("rating.write_message")[0][1]
+    assert competent == {"department": "civil-affairs", "region": "511602", "is_front_office": True}
+
+
+def test_a_case_is_shown_to_rating_as_its_applicant_sees_it() -> None:
+    rpc = FakeRpc({"cases.get_case": CASE, "rating.write_message": THREAD})
+    assert make_door(rpc).post("/api/v1/messages", json=WRITING | {"case": "OH-1"}, headers=bearer()).is_success
+    assert rpc.of("rating.write_message")[0][1:3] == (None, CASE)
+
+
+@pytest.mark.bad_input("a message of 1 MB, with an impossible map point, or to a department that does not exist")
+@pytest.mark.parametrize(
+    ("wrong", "pointer"),
+    [
+        ({"department": "gone"}, "/department"),
+        ({"department": "civil-affairs", "case": "OH-1"}, "/department"),
+        ({"kind": "joke"}, "/kind"),
+        ({"text": "x" * (MAX_MESSAGE + 1)}, "/text"),
+        ({"place": {"point": {"latitude": 100, "longitude": 1}}}, "/place/point/latitude"),
+    ],
+)
+def test_bad_input_is_told_where_it_stands_and_nothing_is_saved(wrong: dict[str, Any], pointer: str) -> None:
+    rpc = FakeRpc({"cases.list_items": NOTHING})
+    answer = make_door(rpc).post("/api/v1/messages", json=WRITING | wrong, headers=bearer())
+    assert (answer.status_code, answer.json()["errors"][0]["pointer"]) == (422, pointer)
+    assert rpc.of("rating.write_message") == []
+
+
+def test_staff_ask_for_the_departments_messages_and_others_for_their_own() -> None:
+    closed = dict.fromkeys(domain.OUTCOMES, 0)
+    listed = {"items": [MESSAGE], "next": None}
+    rpc = FakeRpc({"rating.list_own_messages": listed, "rating.list_department_messages": listed | {"closed": closed}})
+    door = make_door(rpc)
+    assert door.get("/api/v1/messages", headers=bearer()).json() == listed
+    assert door.get("/api/v1/messages?show=mine&limit=5", headers=bearer(**OF_PARKS)).json()["closed"] == closed
+    assert rpc.of("rating.list_department_messages") == [("mine", None, 5)]
+
+
+def test_handing_on_names_a_department_that_there_is() -> None:
+    rpc = FakeRpc({"cases.list_items": FOUND, "rating.act_on_message": THREAD})
+    body = {"action": "hand_on", "note": "Theirs", "department": "civil-affairs"}
+    address = "/api/v1/messages/k7mq-4xhd-w2pn/actions"
+    assert make_door(rpc).post(address, json=body, headers=bearer(**OF_PARKS)).is_success
+    to = {"to": {"department": "civil-affairs", "region": "511602"}}
+    assert rpc.of("rating.act_on_message") == [("k7mq-4xhd-w2pn", "hand_on", "Theirs", to)]
+
+
+def test_a_message_is_handed_on_to_another_region_of_the_same_department() -> None:
+    answers = {"rating.get_message": SEEN_BY_OFFICER, "cases.list_items": FOUND, "rating.act_on_message": THREAD}
+    rpc, door = signed_in(answers, **OF_PARKS)
+    assert "· Chengdu</option>" in door.get("/work/messages/k7mq-4xhd-w2pn?lang=en").text
+    given = {"action": "hand_on", "note": "Theirs", "department": "civil-affairs 510104"}
+    assert door.post("/work/messages/k7mq-4xhd-w2pn", data=given).status_code == 303
+    details = rpc.of("rating.act_on_message")[0][3]
+    assert (details["to"]["department"], details["region"]) == ("civil-affairs", "510104")
+
+
+@pytest.mark.bad_input("markup in a message")
+def test_a_message_is_written_with_one_form_that_can_be_sent_twice() -> None:
+    rpc, door = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD, "rating.get_message": THREAD})
+    page = door.get("/messages/new").text
+    assert 'name="key" value="' in page
+    assert '<option value="civil-affairs">' in page
+    sent = door.post("/messages/new", data=FORM)
+    assert (sent.status_code, sent.headers["location"]) == (303, "/messages/k7mq-4xhd-w2pn?written=1")
+    [(message, _, __, key)] = rpc.of("rating.write_message")
+    assert (message["public"], key) == (True, "k-1")
+    shown = door.get(sent.headers["location"]).text
+    assert "&lt;b&gt;Where?&lt;/b&gt;" in shown
+    assert "<i>East gate" not in shown
+
+
+@pytest.mark.bad_input("too many messages in an hour")
+@pytest.mark.parametrize(
+    ("error", "status", "told"),
+    [
+        (InvalidInput([Fault(pointer="/place/point", rule="point", value=None)]), 422, "address"),
+        (InvalidInput([Fault(pointer="/text", rule="required", value=None)]), 422, "text"),
+        (TooManyAttempts(360), 429, "text"),
+    ],
+)
+def test_what_was_typed_is_kept_when_something_is_wrong(error: Exception, status: int, told: str) -> None:
+    _, door = signed_in({"cases.list_items": FOUND, "rating.write_message": error})
+    page = door.post("/messages/new", data=FORM | {"latitude": "north", "longitude": "106"})
+    assert page.status_code == status
+    assert f'id="{told}-fault"' in page.text
+    assert f'href="#{told}"' in page.text
+    for kept in ("&lt;b&gt;Where?&lt;/b&gt;</textarea>", 'value="north"', 'value="k-1"', 'value="question" checked'):
+        assert kept in page.text
+
+
+def test_a_point_that_was_typed_goes_as_numbers() -> None:
+    rpc, door = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD})
+    door.post("/messages/new", data=FORM | {"latitude": "30.5", "longitude": "106.5", "address": "Gate"})
+    place = {"point": {"latitude": 30.5, "longitude": 106.5}, "address": "Gate"}
+    assert rpc.of("rating.write_message")[0][0]["place"] == place
+
+
+def test_an_officer_sees_what_may_identify_somebody_before_it_is_published() -> None:
+    refused = InvalidInput([Fault(pointer="/checked", rule="identifying", value=None)])
+    answers = {"rating.get_message": SEEN_BY_OFFICER, "cases.list_items": FOUND, "rating.act_on_message": refused}
+    rpc, door = signed_in(answers, **OF_PARKS)
+    page = door.get("/work/messages/k7mq-4xhd-w2pn").text
+    for action in OFFICERS:
+        assert f'name="action" value="{action}"' in page
+    assert "张三" in page
+    again = door.post("/work/messages/k7mq-4xhd-w2pn", data={"action": "publish", "note": "typed"})
+    assert again.status_code == 422
+    assert 'id="checked-fault"' in again.text
+    assert "typed</textarea>" in again.text
+    assert rpc.of("rating.act_on_message")[0][3]["checked"] is False
+
+
+def test_the_worklist_leads_to_each_message() -> None:
+    listed = {"items": [MESSAGE | {"due_state": "overdue"}], "next": "c", "closed": dict.fromkeys(domain.OUTCOMES, 7)}
+    rpc, door = signed_in({"rating.list_message_work": listed}, **OF_PARKS)
+    page = door.get("/work/messages?shown=mine").text
+    # the list does not show the text, because the writer is told when somebody reads it
+    assert "Where?" not in page
+    assert rpc.of("rating.list_message_work") == [("mine", None, 20, "张三")]
+    assert 'href="/work/messages/k7mq-4xhd-w2pn"' in page
+    assert 'href="/work/messages?shown=mine&amp;cursor=c"' in page
+    assert page.count(">7</dd>") == len(domain.OUTCOMES)
+
+
+def test_a_message_of_another_department_is_refused() -> None:
+    _, door = signed_in({"rating.get_message": NotPermitted("read_message")}, **OF_PARKS)
+    assert door.get("/work/messages/k7mq-4xhd-w2pn", headers={"Accept": "text/html"}).status_code == 403
+
+
+@pytest.mark.bad_input("markup in a message")
+def test_everybody_reads_what_is_published() -> None:
+    published = {
+        "id": "k7mq-4xhd-w2pn",
+        "kind": "question",
+        "department": "civil-affairs",
+        "received_on": "2026-11-01",
+        "answered_on": "2026-11-03",
+        "published_at": "2026-11-04T00:00:00Z",
+        "entries": [
+            {"is_answer": False, "on": "2026-11-01", "text": "<b>Where?</b>"},
+            {"is_answer": True, "on": "2026-11-03", "text": "Here."},
+        ],
+    }
+    answers = {"items": [published], "next": None}
+    rpc = FakeRpc(
+        {
+            "cases.list_items": FOUND,
+            "rating.list_published_messages": answers,
+            "rating.get_published_message": published,
+        }
+    )
+    door = make_door(rpc)
+    page = door.get("/answers/?q=where&kind=joke").text
+    assert rpc.of("rating.list_published_messages") == [("where", "", "", None, 20)]
+    assert 'id="q"' in door.get("/answers/?q=" + "x" * 250).text
+    assert rpc.of("rating.list_published_messages")[-1][0] == "x" * 200
+    assert 'href="/answers/k7mq-4xhd-w2pn"' in page
+    assert "&lt;b&gt;Where?&lt;/b&gt;" in page
+    assert "Here." in door.get("/answers/k7mq-4xhd-w2pn").text

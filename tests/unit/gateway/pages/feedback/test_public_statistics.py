@@ -1,0 +1,135 @@
+"""Public figures at the gateway: a page without scripts, rows for spreadsheets, and a report. Each needs two calls."""
+
+import csv
+import io
+from typing import Any
+
+import pytest
+
+from contracts.errors import Fault
+from gateway.i18n import CATALOGUES
+from tests.support.checks.workbooks import opened
+from tests.support.gateway.fakes import NAME, FakeRpc, make_door
+
+SHARES = ("response_rate", "answered_rate", "settled_rate", "in_time_rate", "satisfied_rate")
+TOTAL: dict[str, Any] = {
+    "rated": 1_235,
+    "scores": {"1": None, "2": 15, "3": 40, "4": 380, "5": 800},
+    "bad": 15,
+    "good_rate": 0.988,
+    **dict.fromkeys(SHARES, 0.5),
+    "bounds": {},
+}
+FEW = TOTAL | {"rated": 100, "good_rate": 0.96, "settled_rate": None, "bounds": {"good_rate": "at_least"}}
+FIGURES: dict[str, Any] = {
+    "faults": [],
+    "from": "2025-12",
+    "until": "2026-11",
+    "smallest_count": 5,
+    "total": TOTAL,
+    "months": [FEW | {"month": "2026-11"}],
+    "departments": [FEW | {"department": "civil-affairs", "rank": 1}, TOTAL | {"department": "=1+1", "rank": 2}],
+    "regions": [FEW | {"region": "511602", "rank": 1}],
+    "items": [FEW | {"item": "card", "rank": 1}],
+    "halls": [],
+    "windows": [],
+    "channels": [FEW | {"channel": "app", "rank": 1}],
+    "known": {"departments": ["civil-affairs", "=1+1"], "regions": ["511602"], "months": ["2026-11", "2026-10"]},
+}
+NAMES = {"departments": {}, "regions": {"511602": NAME}, "items": {"card": NAME}, "halls": {}}
+
+
+def answers(**changes: Any) -> dict[str, Any]:
+    return {"rating.get_figures": FIGURES | changes, "cases.get_names": NAMES}
+
+
+def test_the_page_says_in_tables_what_the_bars_show() -> None:
+    rpc = FakeRpc(answers())
+    answer = make_door(rpc).get("/figures/?department=civil-affairs&lang=en")
+    page = answer.text.replace("\N{NO-BREAK SPACE}", " ")
+    assert answer.status_code == 200
+    assert [name for name, _, _ in rpc.calls] == ["rating.get_figures", "cases.get_names"]
+    assert rpc.of("rating.get_figures") == [("civil-affairs", None, None)]
+    assert rpc.of("cases.get_names") == [(["=1+1", "civil-affairs"], ["511602"], ["card"], [])]
+    for words in ("98.8 %", "1,235", "at least 96 %", "fewer than 5", "November 2026", "Residence permit"):
+        assert words in page, words
+    assert page.count('class="oh-bar"') == page.count('scope="row"') == 11
+    assert '<option value="civil-affairs" selected>' in page
+    assert 'href="/figures/ratings.csv?department=civil-affairs"' in page
+    assert 'href="/figures/report.pdf?month=2026-11"' in page
+
+
+@pytest.mark.bad_input("public figures of a month that does not exist, or of a department, region or month without any")
+def test_the_page_says_what_is_wrong_and_what_to_choose() -> None:
+    faults = [
+        Fault(pointer="/month", rule="format", value="month"),
+        Fault(pointer="/department", rule="hasFigures", value=["civil-affairs"]),
+    ]
+    door = make_door(FakeRpc(answers(faults=faults)))
+    answer = door.get("/figures/?department=x&month=May&lang=en")
+    assert answer.status_code == 422
+    assert "Enter a month, for example 2026-11." in answer.text
+    assert "Choose one of these: Civil Affairs" in answer.text
+    assert 'href="/figures/ratings.csv?"' in answer.text
+
+    asked = "/figures/ratings.csv?department=x&month=May"
+    assert door.get(asked, headers={"Accept": "text/html"}).headers["location"] == "/figures/?department=x&month=May"
+    problem = door.get(asked, headers={"Accept": "*/*", "Accept-Language": "en"})
+    assert problem.status_code == 422
+    assert {each["pointer"] for each in problem.json()["errors"]} == {"/month", "/department"}
+
+
+def test_rows_for_spreadsheets_are_text_where_they_are_text() -> None:
+    answer = make_door(FakeRpc(answers())).get("/figures/ratings.csv?lang=en")
+    assert answer.content.startswith(b"\xef\xbb\xbf")
+    assert "attachment" in answer.headers["content-disposition"]
+    head, total, *rows = csv.reader(io.StringIO(answer.content.decode("utf-8-sig")))
+    assert (
+        dict(zip(head, total, strict=True)).items() >= {"rated": "1235", "score_1": "<5", "good_rate": "0.988"}.items()
+    )
+    by = {(row[2], row[3]): dict(zip(head, row, strict=True)) for row in rows}
+    assert by["item", "card"]["name"] == "Residence permit"
+    assert by["item", "card"]["good_rate"] == ">=0.96"
+    assert by["item", "card"]["settled_rate"] == ""
+    assert ("department", "'=1+1") in by
+
+
+def test_a_workbook_has_the_words_of_the_page_and_numbers_as_numbers() -> None:
+    answer = make_door(FakeRpc(answers())).get("/figures/ratings.xlsx?lang=en")
+    assert ".xlsx" in answer.headers["content-disposition"]
+    head, total, *rows = opened(answer.content).iter_rows()
+    names = [str(cell.value) for cell in head]
+    whole = dict(zip(names, total, strict=True))
+    assert (whole["Ratings"].value, whole["Very dissatisfied"].value) == (1235, "fewer than 5")
+    good = whole["Share of good ratings"]
+    assert (good.value, good.number_format) == (0.988, "0.0%")
+    by = {(row[2].value, row[3].value): dict(zip(names, row, strict=True)) for row in rows}
+    card = by["Service", "Residence permit"]
+    assert (card["First month"].value, card["Rank"].value) == ("December 2025", 1)
+    assert card["Share of good ratings"].value == "at least 96\N{NO-BREAK SPACE}%"
+    assert card["Problem solved"].value is None
+    assert by["Department", "=1+1"]["Name"].data_type == "s"
+
+
+def test_a_workbook_that_nobody_can_make_leads_back_to_the_page() -> None:
+    door = make_door(FakeRpc(answers(faults=[Fault(pointer="/month", rule="format", value="month")])))
+    answer = door.get("/figures/ratings.xlsx?month=May", headers={"Accept": "text/html"})
+    assert answer.headers["location"] == "/figures/?month=May"
+
+
+@pytest.mark.parametrize("language", CATALOGUES)
+def test_the_report_of_a_month_in_each_language(language: str) -> None:
+    rpc = FakeRpc(answers(**{"from": "2026-11"}))
+    door = make_door(rpc)
+    reports = [door.get(f"/figures/report.pdf?month=2026-11&lang={language}").content for _ in range(2)]
+    assert reports[0].startswith(b"%PDF-")
+    assert reports[0] == reports[1]
+    assert rpc.of("rating.get_figures") == [(None, None, "2026-11")] * 2
+
+
+def test_the_api_asks_for_what_was_named() -> None:
+    figures = {"items": [], "next": None, "figures": None}
+    rpc = FakeRpc({"rating.get_statistics": figures})
+    door = make_door(rpc)
+    assert door.get("/api/v1/statistics/ratings?month=2026-11&window=3").json() == figures
+    assert rpc.of("rating.get_statistics") == [(None, None, None, "2026-11", None, "3")]

@@ -1,0 +1,258 @@
+"""The first page and "my applications": what waits for the person comes first and is one click away. Services are easy
+to find."""
+
+from __future__ import annotations
+
+import gzip
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from gateway.i18n import CATALOGUES
+from services.cases.catalogue.themes import LIFE_EVENTS
+from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_door
+from tests.support.gateway.sessions import EMPTY, signed_in
+
+say = CATALOGUES["en"]
+CARD = {"zh-Hans": "老年人优待证申领", "zh-Hant": "老年人優待證申領", "en": "Elderly concession card"}
+SERVICE = {"code": "residence-permit", "name": NAME, "online": True, "joint": False}
+SIGNPOST = {"code": "elderly-card", "name": CARD, "online": False, "joint": False}
+BIRTH = {"code": "birth", "name": "Having a child: everything at once", "online": True, "joint": True}
+GUIDE = {
+    "life_events": [
+        {"code": "child", "total": 4, "items": [BIRTH, SERVICE]},
+        {"code": "moving", "total": 1, "items": [SERVICE]},
+        {"code": "old-age", "total": 1, "items": [SIGNPOST]},
+        {"code": "illness", "total": 2, "items": [SERVICE, SIGNPOST]},
+    ],
+    "themes": [{"code": "registration", "total": 12, "items": [SERVICE, SIGNPOST]}],
+    "popular": [SERVICE],
+    "total": 40,
+}
+ABOUT = {"item": "residence-permit", "item_name": NAME}
+WAITING: list[dict[str, Any]] = [
+    ABOUT
+    | {"kind": "correct", "number": "OH-1", "on": "2027-01-04", "missing": [{"en": "Lease", "zh-Hans": "租赁合同"}]},
+    ABOUT | {"kind": "supply", "number": "OH-2", "on": None, "missing": []},
+    ABOUT | {"kind": "evidence", "number": "OH-3", "on": None, "joint": None},
+    ABOUT | {"kind": "fetch", "number": "OH-4", "on": "2026-12-01", "ways": ["download", "counter"]},
+    ABOUT | {"kind": "fetch", "number": "OH-5", "on": "2026-12-01", "ways": ["counter"]},
+    ABOUT | {"kind": "renew", "number": "OH-6", "on": "2027-01-09", "name": NAME, "certificate": "OH-6-1"},
+    ABOUT
+    | {"kind": "draft", "draft": "d-1", "on": "2027-01-10", "channel": "web", "updated_at": "2026-12-11T02:03:04Z"},
+]
+OFFERS = [
+    {"item": "elderly-card", "item_name": CARD, "why": "age", "age": 60},
+    {"item": "residence-permit", "item_name": NAME, "why": "end", "on": "2027-02-01", "name": NAME, "number": "OH-6"},
+    {"item": "residence-permit", "item_name": NAME, "why": "result", "after": "elderly-card", "after_name": CARD},
+]
+DUE = CASE["due"] | {"on": "2027-01-14"}
+
+
+def overview(**parts: Any) -> dict[str, Any]:
+    return {"waiting": [], "under_way": NO_CASES, "offers": []} | parts
+
+
+def text_of(page: str) -> str:
+    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
+
+
+def test_a_stranger_finds_services_by_life_and_theme_with_one_call() -> None:
+    rpc = FakeRpc({"cases.get_guide": GUIDE})
+    page = make_door(rpc).get("/?lang=en").text
+    assert [name for name, _, _ in rpc.calls] == ["cases.get_guide"]
+    assert "Moving here" in page
+    assert 'href="/?theme=registration"' in page
+    assert page.count("In person only") == 1, "services that are available online need no tag"
+    assert "/login/start" in page
+
+
+@pytest.mark.parametrize("is_signed_in", [False, True])
+def test_the_tile_of_a_turn_of_life_leads_to_what_most_need(is_signed_in: bool) -> None:
+    answers = {"cases.get_guide": GUIDE, "cases.get_overview": overview()}
+    door = signed_in(answers)[1] if is_signed_in else make_door(FakeRpc(answers))
+    tiles = re.findall(r'<a class="oh-tile__(?:name|others)" href="([^"]+)"', door.get("/").text)
+    assert tiles == [
+        # one form for everything, which opens at once for somebody who is signed in
+        *(["/items/birth/apply"] if is_signed_in else ["/items/birth"]),
+        "/?theme=child",
+        *("/items/residence-permit", "/items/elderly-card"),
+        # this theme has two services, and neither includes the other
+        "/?theme=illness",
+    ]
+
+
+def test_few_services_need_no_subjects() -> None:
+    page = make_door(FakeRpc({"cases.get_guide": GUIDE | {"total": 8}})).get("/").text
+    assert "/?theme=registration" not in page
+
+
+def test_the_first_page_greets_and_shows_what_is_theirs_before_what_is_there_for_all() -> None:
+    under_way = {"items": [CASE | {"due": DUE}], "has_more": False}
+    own = overview(waiting=WAITING[:1], under_way=under_way, offers=OFFERS[:1])
+    _, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": own})
+    page = door.get("/?lang=en").text
+    parts = ("Hello, ", 'id="q"', 'id="waiting"', 'id="under-way"', 'id="offers"', 'class="oh-tiles"')
+    places = [page.index(part) for part in parts]
+    assert places == sorted(places)
+    _, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview()})
+    page = door.get("/?lang=en").text
+    assert "There is nothing you need to do right now." in page
+    assert not any(part in page for part in ('id="waiting"', 'id="under-way"', 'id="offers"'))
+
+
+def test_what_waits_is_one_click_away() -> None:
+    rpc, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview(waiting=WAITING)})
+    page = door.get("/?lang=en").text
+    assert len([name for name, _, _ in rpc.calls if name.startswith("cases.")]) == 2
+    waiting = page[page.index('id="waiting"') : page.index('class="oh-tiles"')]
+    addresses = re.findall(r'<(?:a class="govuk-button[^"]*" href|form method="post" action)="([^"]+)"', waiting)
+    assert addresses == [
+        *("/cases/OH-1/correct", "/cases/OH-2/correct", "/cases/OH-3#evidence", "/cases/OH-4/result", "/cases/OH-5"),
+        *("/certificates/OH-6-1/renew", "/drafts/d-1"),
+    ]
+    assert "Add or correct: Lease · answer by Monday, 4 January 2027" in text_of(waiting)
+
+
+@pytest.mark.parametrize("base", ["", "/app"])
+def test_an_offer_says_why_and_is_switched_off_for_good(base: str) -> None:
+    answers = {"cases.get_overview": overview(offers=OFFERS), "cases.set_offer": None}
+    rpc, door = signed_in(answers | {"cases.list_declined_offers": [{"item": "elderly-card", "item_name": CARD}]})
+    rpc.answers["identity.get_web_session"] |= {"age": 63} | ({"client": "app-pages"} if base else {})
+    door.cookies.set("onehall_app", "w-1")
+    page = door.get(f"{base}/?lang=en").text
+    assert rpc.of("cases.get_overview") == [(63,)]
+    for why in ("You are 60 or older", "is valid until 1 February 2027", "“Elderly concession card” was approved"):
+        assert why in page
+    assert f'href="{base}/items/elderly-card"' in page
+    switched = door.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "no"})
+    assert (switched.status_code, switched.headers["location"]) == (303, f"{base}/account/offers")
+    assert 'value="elderly-card"' in door.get(f"{base}/account/offers").text
+    door.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "yes"})
+    assert rpc.of("cases.set_offer") == [("elderly-card", False), ("elderly-card", True)]
+
+
+@pytest.mark.parametrize("query", ["q=", "q=permit", "theme=health", "kind=licence", "cursor=c"])
+def test_a_search_lists_items_and_asks_for_nobodys_matters(query: str) -> None:
+    rpc, door = signed_in({"cases.list_items": EMPTY})
+    assert door.get(f"/?{query}").status_code == 200
+    assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == ["cases.list_items"]
+
+
+def test_a_text_that_names_two_cases_leads_to_the_field_where_one_is_asked_for() -> None:
+    several = "202612220000000030 202612220000000048"
+    for door in (make_door(FakeRpc({})), signed_in({})[1]):
+        led = door.get("/", params={"q": several})
+        assert led.status_code == 303
+        assert "202612220000000030+202612220000000048" in led.headers["location"]
+
+
+def test_who_finds_nothing_can_ask_the_department() -> None:
+    _, door = signed_in({"cases.list_items": EMPTY})
+    page = door.get("/?q=unheard-of&lang=en").text
+    assert page.index("We found nothing") < page.index('href="/messages/new?text=unheard-of"') < page.index("<footer")
+
+
+def test_a_guess_says_so_and_offers_a_question_with_these_words() -> None:
+    found = {"items": [SERVICE | {"department": "parks"}], "next": None, "total": 1, "did_you_mean": None}
+    asking = {"rating.write_message": {"id": "m-1"}}
+    _, door = signed_in(asking | {"cases.list_items": found | {"elsewhere": [], "uncertain": True}})
+    page = door.get("/", params={"q": "dog & cat", "lang": "en"}).text
+    ask = 'href="/messages/new?text=dog%20%26%20cat"'
+    assert page.index(say("search.uncertain")) < page.index(ask) < page.index("/items/residence-permit")
+    assert ">dog &amp; cat</textarea>" in door.get("/messages/new", params={"text": "dog & cat"}).text
+    for sure in ({"uncertain": False}, {}):
+        # during an upgrade, an older `cases` does not say it
+        _, door = signed_in({"cases.list_items": found | sure})
+        assert say("search.uncertain") not in door.get("/?q=permit&lang=en").text
+
+
+def test_a_theme_stays_when_its_list_is_searched_and_paged() -> None:
+    rpc, door = signed_in({"cases.list_items": {"items": [], "next": None}})
+    assert '<input type="hidden" name="theme" value="health">' in door.get("/?theme=health").text
+    assert rpc.of("cases.list_items")[0][-1] == "health"
+
+
+def test_my_applications_are_in_three_parts() -> None:
+    open_case = CASE | {"number": "OH-8", "status": "accepted", "due": DUE}
+    done = CASE | {"number": "OH-9", "status": "closed", "decision": "approved"}
+    states = {
+        "waiting": WAITING[:1],
+        "under_way": {"items": [open_case, CASE | {"due": DUE}], "has_more": True},
+        "done": {
+            "items": [
+                done | {"result": {"form": "certificate", "valid_until": "2027-12-01"}},
+                CASE | {"number": "OH-7", "status": "withdrawn", "result": None},
+            ],
+            "has_more": False,
+        },
+    }
+    rpc, door = signed_in({"cases.list_by_state": states})
+    page = door.get("/cases?lang=en").text
+    assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == ["cases.list_by_state"]
+    parts = [page.index(part) for part in ('id="waiting"', 'id="under-way"', 'id="done"')]
+    assert parts == sorted(parts)
+    assert "You will get an answer by 14 January 2027" in page
+    assert "We will tell you by 14 January 2027 whether your documents are complete" in page
+    assert 'href="/cases/OH-9/result"' in page
+    assert 'href="/cases/OH-7/result"' not in page
+    assert 'href="/cases?status=open"' in page
+    assert 'name="status"' in page, "the filters are folded, but still on the page"
+
+
+@pytest.mark.parametrize("language", ["en", "zh-Hans", "zh-Hant"])
+@pytest.mark.parametrize("page", ["help", "privacy", "accessibility"])
+def test_every_page_leads_to_help_privacy_and_accessibility(page: str, language: str) -> None:
+    door = make_door(FakeRpc(), phone="0826 12345", phone_hours="en=Monday, 9 to 5,zh-Hans=九点至五点")
+    assert f'href="/{page}"' in door.get("/verify").text
+    shown = door.get(f"/{page}?lang={language}")
+    assert shown.status_code == 200
+    assert 'href="tel:082612345"' in shown.text
+    assert ("Monday, 9 to 5" if language == "en" else "九点至五点") in shown.text
+
+
+def test_the_place_stands_beside_the_platforms_name() -> None:
+    named = "zh-Hans=广安区,zh-Hant=廣安區,en=Guang'an District"
+    door = make_door(FakeRpc(), place_name=named)
+    assert "廣安區" in door.get("/?lang=zh-Hant").text
+    assert "Guang&#39;an District" in door.get("/?lang=en").text
+    assert "Springfield" in make_door(FakeRpc(), place_name="Springfield").get("/").text
+
+
+def test_a_tenant_shows_a_picture_of_their_own(tmp_path: Path) -> None:
+    door = make_door(FakeRpc({"cases.get_guide": GUIDE}))
+    assert 'src="/static/place.svg"' in door.get("/").text
+    assert door.get("/place-picture").status_code == 404
+    (tmp_path / "river.png").write_bytes(b"a picture")
+    door = make_door(FakeRpc({"cases.get_guide": GUIDE}), place_picture=str(tmp_path / "river.png"))
+    (address,) = re.findall(r'src="(/place-picture[^"]+)"', door.get("/").text)
+    shown = door.get(address)
+    assert (shown.content, shown.headers["content-type"]) == (b"a picture", "image/png")
+
+
+@pytest.mark.parametrize(("name", "size"), [("river.tiff", 9), ("river.png", 0), ("river.png", 100_001), ("", 9)])
+def test_a_picture_that_cannot_be_shown_is_refused_at_the_start(tmp_path: Path, name: str, size: int) -> None:
+    (tmp_path / (name or "other.png")).write_bytes(bytes(size))
+    with pytest.raises(ValueError, match="place_picture"):
+        make_door(FakeRpc(), place_picture=str(tmp_path / (name or "gone.png")))
+
+
+def test_the_first_page_is_light() -> None:
+    """The test loads the longest version of the first page, with everything that a browser loads at its first visit.
+    Pages themselves are not compressed."""
+    many = [
+        {"code": f"theme-{n}", "total": 99, "items": [SERVICE | {"code": f"item-{n}-{i}"} for i in range(5)]}
+        for n in range(22)
+    ]
+    turns = [{"code": code, "total": 9, "items": [SERVICE]} for code in LIFE_EVENTS]
+    guide = GUIDE | {"themes": many, "life_events": turns}
+    _, door = signed_in({"cases.get_guide": guide, "cases.get_overview": overview(waiting=WAITING * 2, offers=OFFERS)})
+    page = door.get("/").text
+    fetched = set(re.findall(r'(?:src|<link rel="(?:stylesheet|icon)" href|<use href)="(/[^"#]+)', page))
+    assert len(fetched) > len(LIFE_EVENTS)
+    sizes = {address: len(gzip.compress(door.get(address).content)) for address in fetched}
+    assert len(gzip.compress(page.encode())) + sum(sizes.values()) < 60_000, sizes
+    sent = door.get("/static/build/onehall.css", headers={"Accept-Encoding": "gzip"})
+    assert sent.headers["content-encoding"] == "gzip"

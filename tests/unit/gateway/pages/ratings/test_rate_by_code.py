@@ -1,0 +1,227 @@
+"""Rating without signing in: with the code of a case, on a phone at the counter, and at a place without cases."""
+
+import re
+
+import pytest
+
+from contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
+from gateway.pages.ratings.rate_by_code import address_of
+from gateway.web.templates import kept
+from tests.support.gateway.fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_door
+from tests.support.gateway.ratings import CODE, DOOR, FORM, GIVEN
+from tests.support.gateway.sessions import signed_in
+
+PLACE = {"id": "kmnp-2345-abcd", "name": NAME, "region": "511602", "hall": None, "reasons": UNRATED["reasons"]}
+ENGLISH = {"Accept-Language": "en", "Accept": "text/html"}
+
+
+@pytest.fixture
+def rpc():
+    return FakeRpc(
+        {
+            "cases.get_encounters_by_code": SHOWN,
+            "rating.list_encounters": listed(UNRATED),
+            "rating.rate_encounter": GIVEN,
+            "rating.get_place": PLACE,
+            "rating.rate_visit": GIVEN,
+        }
+    )
+
+
+@pytest.mark.attack("a program that scans emails rates by opening their links")
+def test_a_link_rates_nothing_and_its_code_reaches_no_server(rpc):
+    link = address_of(BASE, "OH-1", CODE)
+    address, _, behind = link.partition("#")
+    assert (address, behind) == (f"{BASE}/rate?number=OH-1", CODE)
+    page = make_door(rpc).get(f"{address}&score=5", headers=ENGLISH)
+    assert 'name="score" value="5"' in page.text
+    assert kept("rate.js") in page.text
+    assert rpc.calls == []
+
+
+def test_the_code_opens_the_form_with_the_face_chosen(rpc):
+    page = make_door(rpc).post("/rate", data=DOOR, headers=ENGLISH)
+    assert re.findall(r'id="score-(\d)" value="\d" checked', page.text) == ["2"]
+    assert rpc.of("rating.rate_encounter") == []
+    # the services are not told who the caller is, only the code
+    assert {actor for _, _, actor in rpc.calls} == {None}
+
+
+def test_an_invitation_is_used_up_when_the_closing_is_rated(rpc):
+    earlier = UNRATED | {"sequence": 1, "event": "case.submitted"}
+    rpc.answers["rating.list_encounters"] = listed(earlier, RATED)
+    door = make_door(rpc)
+    assert door.post("/rate", data=DOOR, headers=ENGLISH).status_code == 409
+    # a code that was scanned is for the next encounter that is not rated yet
+    assert 'name="encounter" value="1"' in door.post("/rate", data=DOOR | {"score": ""}, headers=ENGLISH).text
+
+
+def test_the_form_rates_once(rpc):
+    door = make_door(rpc)
+    assert GIVEN["code"] in door.post("/rate", data=FORM, headers=ENGLISH).text
+    ((_, encounter, said, _),) = rpc.of("rating.rate_encounter")
+    assert (encounter, said["score"]) == (4, 2)
+    rpc.answers["rating.rate_encounter"] = CaseAlreadyRated("OH-1")
+    assert door.post("/rate", data=FORM, headers=ENGLISH).status_code == 409
+    rpc.answers["rating.list_encounters"] = listed(RATED)
+    assert "already been rated" in door.post("/rate", data=DOOR, headers=ENGLISH).text
+
+
+@pytest.mark.bad_input("a rating of 0 or 6, with a long text, or with a reason that does not go with its score")
+@pytest.mark.parametrize(
+    ("change", "status"),
+    [
+        ({"score": "0"}, 422),
+        ({"score": "6"}, 422),
+        ({"comment": "x" * 1_001}, 422),
+        ({"comment": "x" * 1_000_000}, 413),
+        ({"about": "window", "window": "3", "anonymous": "1"}, 422),
+        ({"encounter": "x"}, 404),
+        ({"encounter": "٤"}, 404),
+    ],
+    ids=["no face", "no such face", "long", "1 MB", "anonymous about somebody", "no number", "digits of others"],
+)
+def test_bad_input_rates_nothing(rpc, change, status):
+    page = make_door(rpc).post("/rate", data=FORM | change, headers=ENGLISH)
+    assert page.status_code == status
+    assert rpc.of("rating.rate_encounter") == []
+
+
+def test_a_comment_stays_text(rpc):
+    page = make_door(rpc).post("/rate", data=FORM | {"score": "", "comment": "</textarea><script>"}, headers=ENGLISH)
+    assert "&lt;/textarea&gt;&lt;script&gt;" in page.text
+
+
+@pytest.mark.parametrize(("error", "status"), [(NotFound("progress"), 404), (TooManyAttempts(90), 429)])
+def test_a_wrong_code_says_so_and_stays_to_be_corrected(rpc, error, status):
+    rpc.answers["cases.get_encounters_by_code"] = error
+    page = make_door(rpc).post("/rate", data=DOOR, headers=ENGLISH)
+    assert page.status_code == status
+    assert f'value="{CODE}"' in page.text
+
+
+def test_a_clerks_own_browser_is_told_to_rating(rpc):
+    door = make_door(rpc)
+    door.cookies.set("onehall_hall", "s-1")
+    door.post("/rate", data=FORM, headers=ENGLISH)
+    ((*_, origin),) = rpc.of("rating.rate_encounter")
+    assert origin["is_clerks"]
+
+
+def test_a_browser_keeps_its_name_for_a_place(rpc):
+    door = make_door(rpc)
+    address = f"/rate/places/{PLACE['id']}"
+    assert door.get(address, headers=ENGLISH).status_code == 200
+    for _ in range(2):
+        door.post(address, data={"score": "5"}, headers=ENGLISH)
+    first, second = (origin for _, _, origin in rpc.of("rating.rate_visit"))
+    assert first == second
+    assert "is_new" not in first, "a browser that has opened the form has its cookie"
+    rpc.answers["rating.rate_visit"] = CaseAlreadyRated(PLACE["id"])
+    assert door.post(address, data={"score": "5"}, headers=ENGLISH).status_code == 409
+    rpc.answers["rating.get_place"] = NotFound("place")
+    assert door.get(address, headers=ENGLISH).status_code == 404
+
+
+def test_a_program_without_cookies_is_told_to_rating_and_what_waits_to_the_rater(rpc):
+    address = f"/rate/places/{PLACE['id']}"
+    rpc.answers["rating.rate_visit"] = GIVEN | {"held": "waiting"}
+    for _ in range(2):
+        thanks = make_door(rpc).post(address, data={"score": "5"}, headers=ENGLISH)
+        assert "An auditor checks them before they count" in thanks.text
+    first, second = (origin for _, _, origin in rpc.of("rating.rate_visit"))
+    assert first["is_new"]
+    assert second["is_new"]
+    assert first["browser"] != second["browser"]
+
+
+def test_the_answer_is_for_whoever_has_the_code(rpc):
+    rating = {"department": "civil-affairs", "month": "2026-03", "score": 1, "comment": "<i>", "answers": ["Sorry."]}
+    rating["actions"] = ["satisfied"]
+    rpc.answers["rating.get_anonymous_rating"] = rating
+    door = make_door(rpc)
+    page = door.post("/rate/answer", data={"code": CODE}, headers=ENGLISH)
+    assert "Sorry." in page.text
+    assert "&lt;i&gt;" in page.text
+    rpc.answers["rating.reply_to_answer"] = rating | {"actions": []}
+    assert 'name="reply"' not in door.post("/rate/answer", data={"code": CODE, "reply": "satisfied"}).text
+    assert rpc.of("rating.reply_to_answer") == [(CODE, "satisfied")]
+    rpc.answers["rating.get_anonymous_rating"] = NotFound("rating")
+    assert door.post("/rate/answer", data={"code": "x"}, headers=ENGLISH).status_code == 404
+
+
+def test_officers_choose_region_and_hall_from_what_their_department_has():
+    known = {"regions": {"511602": {"en": "Guang'an"}}, "halls": {"civic-centre": {"en": "Civic Centre"}}}
+    place = PLACE | {"hall": "civic-centre", "department": "civil-affairs"}
+    rpc, door = signed_in(
+        {"cases.list_places": known, "rating.list_places": {"items": [place], "next": None}, "rating.add_place": place},
+        roles=["officer"],
+        department="civil-affairs",
+    )
+    page = door.get("/department/places", headers=ENGLISH).text
+    assert "Guang&#39;an · Civic Centre" in page
+    assert '<option value="civic-centre">Civic Centre</option>' in page
+    typed = {"zh-Hans": "诊所", "zh-Hant": "診所", "en": "Clinic", "region": "511602", "hall": "civic-centre"}
+    refused = door.post("/department/places", data=typed | {"region": "999999"}, headers=ENGLISH)
+    assert (refused.status_code, "Choose one from the list" in refused.text) == (422, True)
+    assert rpc.of("rating.add_place") == []
+    assert door.post("/department/places", data=typed, headers=ENGLISH).status_code == 303
+    ((_, region, hall),) = rpc.of("rating.add_place")
+    assert (region, hall) == ("511602", "civic-centre")
+
+
+BURST = {
+    "place": PLACE["id"],
+    "kind": "burst-without-cookie",
+    "name": NAME,
+    "department": "civil-affairs",
+    "region": "511602",
+    "ratings": 320,
+    "from": "2026-11-01T02:00:00Z",
+    "until": "2026-11-01T03:00:00Z",
+    "scores": {"5": 300, "4": 20, "3": 0, "2": 0, "1": 0},
+    "comments": 300,
+    "different_comments": 1,
+}
+CHECKED = {
+    "checked_at": "2026-11-01T04:00:00Z",
+    "kind": BURST["kind"],
+    "ratings": 12,
+    "is_counted": False,
+    "name": NAME,
+}
+
+
+def auditing(**answers):
+    listed_marks = {"items": [], "next": None, "bursts": {"items": [BURST], "checked": [CHECKED]}}
+    known = {"rating.list_rating_marks": listed_marks, "rating.check_burst": None, "cases.list_items": {"items": []}}
+    return signed_in(known | answers, roles=["auditor"])
+
+
+def test_the_auditor_sees_a_burst_and_decides():
+    rpc, door = auditing()
+    page = door.get("/auditor/ratings", headers=ENGLISH).text
+    for said in ("300", "Different comments: 1", "Not counted: 12"):
+        assert said in page
+    seen = {name: str(BURST[name]) for name in ("place", "kind", "ratings")}
+    asked = door.post("/auditor/ratings", data=seen | {"decision": "refuse"}, headers=ENGLISH)
+    assert "Leave out these 320 ratings?" in asked.text
+    assert rpc.of("rating.check_burst") == []
+    for decision, is_counted in (({"decision": "count"}, True), ({"decision": "refuse", "sure": "yes"}, False)):
+        assert door.post("/auditor/ratings", data=seen | decision, headers=ENGLISH).status_code == 303
+        assert rpc.of("rating.check_burst")[-1] == (PLACE["id"], BURST["kind"], 320, is_counted)
+    for wrong in (
+        {"decision": "x"},
+        {"decision": "count", "ratings": "9" * 5_000},
+        {"decision": "count", "ratings": "²"},
+    ):
+        assert door.post("/auditor/ratings", data=seen | wrong, headers=ENGLISH).status_code == 303
+    assert len(rpc.of("rating.check_burst")) == 2, "what no page has sent changes nothing"
+
+
+def test_who_comes_second_reads_that_it_is_decided():
+    _, door = auditing(**{"rating.check_burst": NotFound("burst")})
+    seen = {name: str(BURST[name]) for name in ("place", "kind", "ratings")}
+    page = door.post("/auditor/ratings", data=seen | {"decision": "count"}, headers=ENGLISH)
+    assert page.status_code == 409
+    assert "Somebody else has already decided" in page.text

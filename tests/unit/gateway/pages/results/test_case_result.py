@@ -1,0 +1,312 @@
+"""Results at the gateway: the document as a PDF, which anybody can verify. No log contains the code."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import logging
+import re
+import uuid
+from typing import Any
+
+import pytest
+from pypdf import PdfReader
+
+from contracts.errors import ActionNotAllowed, NotFound, TooManyAttempts
+from gateway.certificates import pdf, texts
+from gateway.files.upload_streaming import part_name
+from gateway.i18n import CATALOGUES
+from gateway.rpc.calls import InternalError
+from tests.support.factories.sample_files import damaged_photo
+from tests.support.gateway.channels import session_of
+from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.results import CODE, PRINTED, REFUSED, RESULT, VERIFIED, made, name_of
+from tests.support.gateway.sessions import signed_in
+
+
+@pytest.mark.parametrize("language", CATALOGUES)
+@pytest.mark.parametrize("printed", [PRINTED, REFUSED], ids=["certificate", "refusal"])
+def test_the_same_result_is_the_same_document_with_its_fonts_in_it_and_in_the_form_for_archives(printed, language):
+    document = made(printed, language)
+    assert document == made(printed, language)
+    assert document.startswith(b"%PDF-1.7")
+    for part in (b"/FontFile", b"pdfaid:part", b"pdfuaid:part", b"/MarkInfo", b"/Lang"):
+        assert part in document or part.lower() in document.lower(), part
+
+
+@pytest.mark.attack("text that somebody wrote runs as markup in a document")
+def test_what_somebody_wrote_is_text_and_no_markup():
+    written = '#panic("x") *b* $x$ <a> \\ ] #read("/etc/passwd")'
+    field = PRINTED["fields"][0] | {"value": written}
+    assert made(PRINTED | {"fields": [field]}).startswith(b"%PDF")
+    assert made(REFUSED | {"reason": written + "\n" + written}).startswith(b"%PDF")
+
+
+def test_a_character_that_no_font_has_is_written_as_its_number():
+    said = texts.said(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
+    rare = said | {"rows": [["姓名", "\U00031350\U000323af"]]}
+    assert pdf.make(rare) == pdf.make(said | {"rows": [["姓名", "[U+31350][U+323AF]"]]})
+
+
+def test_only_what_no_font_has_is_said_to_be_missing():
+    assert pdf.unprinted("Nguyễn Владимир 王𠮷 \U00031350 é") == ["\U00031350"]
+
+
+@pytest.mark.parametrize("name", ["བསྟན་འཛིན།", "ئابدۇرەھىم", "ᠪᠠᠲᠤ", "ꆈꌠ", "김철수"])
+def test_a_name_in_another_script_of_the_country_is_printed_as_it_is_written(monkeypatch, name):
+    compiled, printed = pdf._compile, []
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: printed.append(text) or compiled(text, template))
+    assert made(PRINTED | {"fields": [PRINTED["fields"][0] | {"value": name}]}).startswith(b"%PDF")
+    assert len(printed) == 1
+    assert name in printed[0]
+    assert pdf.unprinted(name) == []
+
+
+def test_every_character_of_the_states_standard_is_printed_and_no_document_is_large(monkeypatch):
+    """The test prints the characters of GB 18030-2022, implementation level 3: the unified ideographs up to Unicode's
+    extension F."""
+    blocks = [(0x3400, 0x4DB5), (0x4E00, 0x9FEF), (0x20000, 0x2A6D6), (0x2A700, 0x2B734), (0x2B740, 0x2B81D)]
+    blocks += [(0x2B820, 0x2CEA1), (0x2CEB0, 0x2EBE0)]
+    compiled, tries = pdf._compile, []
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: tries.append(text) or compiled(text, template))
+    some = "".join(chr(each) for first, last in blocks for each in (*range(first, last, 211), last))
+    made(REFUSED | {"reason": some})
+    assert some in tries[0]
+    assert len(tries) == 1, "the first attempt printed all characters"
+    common, rare = (made(PRINTED | {"fields": [PRINTED["fields"][0] | {"value": name}]}) for name in ("王吉", "王𠮷"))
+    assert len(rare) < len(common) + 10_000
+
+
+def test_a_character_is_printed_that_was_stored_at_its_former_code_point():
+    stored, present = (PRINTED | {"fields": [PRINTED["fields"][0] | {"value": name}]} for name in ("王\ue863", "王䶮"))
+    assert made(stored) == made(present)
+
+
+@pytest.mark.parametrize(
+    ("written", "printed"),
+    [
+        ("材料\x07不\x1b[31m全\ufeff，\u202e已退回\ufffe", "材料不[31m全，已退回"),
+        ("e\u0301 a\u0489 葛\U000e0100", "é a[U+0489] 葛"),
+        ("👨\u200d👩", "[U+1F468][U+1F469]"),
+    ],
+)
+def test_what_was_pasted_with_characters_that_nobody_sees_is_a_document_all_the_same(written, printed):
+    assert made(REFUSED | {"reason": written}) == made(REFUSED | {"reason": printed})
+
+
+def test_a_text_of_characters_that_no_font_has_is_a_document_and_keeps_the_printer_no_longer(monkeypatch):
+    tries = []
+    compiled = pdf._compile
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: tries.append(text) or compiled(text, template))
+    foreign = "".join(chr(0x31350 + each * 37) for each in range(60))
+    assert made(REFUSED | {"reason": f"某某{foreign}"}) == compiled(tries[-1], pdf._DOCUMENT)
+    assert "某某[U+31350][U+31375]" in tries[-1]
+    assert len(tries) < 12
+
+
+def test_beside_a_name_that_no_font_has_everything_else_is_printed(monkeypatch):
+    tries = []
+    compiled = pdf._compile
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: tries.append(text) or compiled(text, template))
+    made(REFUSED | {"reason": "“สมชายใจดีรักเรียน” Владимир"})
+    assert "”" in tries[-1]
+    assert "Владимир" in tries[-1]
+
+
+def test_a_long_document_goes_on_over_pages_within_its_time():
+    fields = [PRINTED["fields"][0] | {"value": "很长的内容" * 400} for _ in range(30)]
+    assert made(PRINTED | {"fields": fields}).count(b"/Type/Page") + 1 > 5
+
+
+@pytest.mark.parametrize("language", CATALOGUES)
+def test_a_word_that_is_wider_than_the_page_goes_on_in_the_next_line(language):
+    """Neither an answer nor a reason runs off the page. What fits in a line stays whole."""
+    long, number = "W" * 90, "91511602MA62A3B45X"
+    fields = [PRINTED["fields"][0] | {"value": value} for value in (long, number)]
+    for printed in (PRINTED | {"fields": fields}, REFUSED | {"reason": f"{number} {long}"}):
+        [page] = PdfReader(io.BytesIO(made(printed, language))).pages
+        text = page.extract_text()
+        assert long not in text
+        assert long in text.replace("\n", "")
+        assert number in text
+
+
+def door_with(**answers: Any) -> tuple[FakeRpc, Any]:
+    rpc = FakeRpc({"cases.note_result_download": None, **{f"cases.{name}": each for name, each in answers.items()}})
+    return rpc, make_door(rpc)
+
+
+@pytest.mark.parametrize(
+    ("result", "language", "name"),
+    [
+        (PRINTED, "zh-Hans", "居住证申领-张晓兰.pdf"),
+        (
+            REFUSED | {"name": {"en": "Decision: refused"}, "item_name": {"en": 'Permit "A/B"'}},
+            "en",
+            "Decision refused-Permit A B-张晓兰.pdf",
+        ),
+        (PRINTED | {"fields": []}, "zh-Hant", "居住證申領.pdf"),
+    ],
+)
+def test_a_document_is_saved_under_what_it_is_and_for_whom(result: dict[str, Any], language: str, name: str) -> None:
+    _, door = door_with(download_result=result)
+    assert name_of(door.get(f"/api/v1/cases/OH-1/result?lang={language}", headers=bearer())) == name
+
+
+def test_a_download_is_a_pdf_and_who_takes_it_is_told_with_its_digest():
+    printed = PRINTED | {"number": "202611240000000025-1"}
+    rpc, door = door_with(download_result=printed)
+    first = door.get("/api/v1/cases/OH-1/result?lang=en", headers=bearer())
+    again = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
+    assert (first.status_code, first.headers["content-type"]) == (200, "application/pdf")
+    assert first.content == again.content
+    assert first.headers["cache-control"] == "no-store"
+    assert f'filename="{printed["number"]}-en.pdf"' in first.headers["content-disposition"]
+    assert name_of(first) == "Residence permit-张晓兰.pdf"
+    digest = hashlib.sha256(first.content).hexdigest()
+    told = [call[1:] for call in rpc.calls if call[0] == "cases.note_result_download"]
+    noted = ("OH-1", "en", digest, PRINTED["result"])
+    assert [(arguments, actor.subject) for arguments, actor in told] == [(noted, "sub-1")] * 2
+    asked = [call[1] for call in rpc.calls if call[0] == "cases.download_result"]
+    assert asked == [("OH-1", "en", None)] * 2
+
+
+@pytest.mark.parametrize(
+    ("error", "status"),
+    [
+        (NotFound("result", "OH-1"), 404),
+        (ActionNotAllowed("download_result", "revoked"), 409),
+        (TooManyAttempts(60), 429),
+    ],
+)
+def test_what_is_not_given_out_is_a_problem_and_nothing_is_kept(error, status):
+    rpc, door = door_with(download_result=error)
+    answer = door.get("/api/v1/cases/OH-1/result", headers=bearer())
+    assert (answer.status_code, answer.headers["content-type"]) == (status, "application/problem+json")
+    assert not rpc.of("cases.note_result_download")
+
+
+def test_who_gets_no_document_has_taken_none(monkeypatch):
+    def fail(_):
+        raise pdf.DocumentUnmade("no fonts")
+
+    monkeypatch.setattr(pdf, "make", fail)
+    rpc, door = door_with(download_result=PRINTED)
+    assert door.get("/api/v1/cases/OH-1/result", headers=bearer()).status_code == 500
+    assert not rpc.of("cases.note_result_download")
+
+
+def test_a_certificate_whose_photo_is_damaged_says_what_to_do() -> None:
+    """Former releases accepted such photos."""
+    part, damaged = part_name(0), damaged_photo()
+    file = {"id": str(uuid.uuid4()), "parts": [[part, len(damaged)]]}
+    answers = {"cases.download_result": PRINTED | {"photo": file}, "cases.get_result": RESULT, "cases.save_checked": {}}
+    rpc, door = signed_in(answers)
+    door.app.state.files.store.write(file["id"], part, damaged)
+    wanted = CATALOGUES["en"]("result.damaged-photo")
+    page = door.get("/cases/OH-1/result.pdf?language=en", headers={"Accept-Language": "en"})
+    assert (page.status_code, wanted in page.text) == (409, True)
+    answer = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
+    assert (answer.status_code, answer.json()["detail"]) == (409, wanted)
+    assert rpc.of("cases.save_checked") == [(file["id"], {"fault": "broken"})] * 2
+    assert not rpc.of("cases.note_result_download")
+
+
+def test_another_sites_link_leads_to_the_result_and_takes_nothing() -> None:
+    rpc, door = signed_in({"cases.download_result": PRINTED, "cases.note_result_download": None})
+    answer = door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "cross-site"})
+    assert (answer.status_code, answer.headers["location"]) == (303, "/cases/OH-1/result")
+    assert not rpc.of("cases.download_result")
+    assert door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "same-origin"}).status_code == 200
+
+
+def test_a_character_of_private_use_is_written_as_its_number():
+    rare = PRINTED | {"fields": [PRINTED["fields"][0] | {"value": "\ue000王"}]}
+    assert made(rare).startswith(b"%PDF")
+
+
+@pytest.mark.attack("the code of a result is in a log")
+def test_anyone_verifies_and_the_code_stands_in_no_log_and_no_answer(caplog: pytest.LogCaptureFixture):
+    caplog.set_level(logging.DEBUG)
+    answers = [(VERIFIED, 200), (NotFound("result"), 404), (TooManyAttempts(10), 429)]
+    for answer, status in [*answers, (InternalError("of ours"), 500), (RuntimeError("of the door's"), 500)]:
+        _, door = door_with(get_verification=answer)
+        for address in (f"/api/v1/verify/{CODE}", f"/verify/{CODE}"):
+            response = door.get(address)
+            assert response.status_code == status, address
+            assert CODE not in response.text.replace(f"verify/{CODE}", "") + str(response.headers)
+            assert response.headers["cache-control"] == "no-store"
+    ours = " ".join(record.getMessage() for record in caplog.records if record.name != "httpx2")
+    assert CODE not in ours
+    assert "/verify/{code}" in ours
+
+
+def test_a_code_is_posted_by_who_types_it_in():
+    rpc, door = door_with(get_verification=VERIFIED)
+    page = door.post("/verify", data={"code": " 2345 6789 WXYZ abcd "})
+    assert page.status_code == 200
+    assert rpc.calls[-1] == ("cases.get_verification", ("2345 6789 WXYZ abcd",), None)
+    assert "张**" in page.text
+    assert "ab" * 32 in page.text
+    again = door.post("/verify?lang=zh-Hant", data={"code": re.findall(r'name="code" value="([^"]*)"', page.text)})
+    assert again.headers["content-language"] == "zh-Hant"
+    assert rpc.of("cases.get_verification") == [("2345 6789 WXYZ abcd",)] * 2
+
+
+@pytest.mark.parametrize("status", ["valid", "expired", "superseded", "revoked"])
+@pytest.mark.parametrize("language", CATALOGUES)
+def test_the_page_says_in_words_whether_it_is_good(status, language):
+    ended = {"ended_at": "2026-11-25T02:03:04Z", "end_reason": "error"} if status == "revoked" else {}
+    _, door = door_with(get_verification=VERIFIED | {"status": status} | ended)
+    page = door.get(f"/verify/{CODE}?lang={language}")
+    assert CATALOGUES[language](f"verify.is-{status}") in page.text
+
+
+def test_the_page_of_a_result_offers_it_in_three_languages_and_its_code():
+    _, door = signed_in({"cases.get_result": RESULT})
+    page = door.get("/cases/OH-1/result?lang=en")
+    assert page.status_code == 200
+    for language in CATALOGUES:
+        assert f"/cases/OH-1/result.pdf?language={language}" in page.text
+    assert CODE in page.text
+
+
+def test_the_page_of_a_refusal_says_why_and_until_when_one_can_object():
+    _, door = signed_in(
+        {"cases.get_result": RESULT | {"form": "decision", "decision": "refused", "reason": "Too <new>"}}
+    )
+    page = door.get("/cases/OH-1/result?lang=en").text
+    assert "Too &lt;new&gt;" in page
+    assert "Within 60 days of learning of this decision" in page
+
+
+def test_staff_are_told_which_characters_the_document_cannot_say():
+    rare = RESULT | {"rare_characters": "𠮷\U000323af"}
+    for role, is_told in (("officer", True), (None, False)):
+        _, door = signed_in({"cases.get_result": rare}, **({"roles": [role]} if role else {}))
+        page = door.get("/cases/OH-1/result?lang=en").text
+        assert ("U+323AF" in page) is is_told
+        assert "U+20BB7" not in page
+    assert made(PRINTED).startswith(b"%PDF"), "the search for missing characters does not change the document"
+
+
+def test_a_kiosk_gives_nothing_out_but_the_way_to_ones_phone():
+    rpc = FakeRpc({"identity.get_web_session": session_of("kiosk"), "cases.get_result": RESULT})
+    door = make_door(rpc)
+    door.cookies.set("onehall_kiosk", "k-1")
+    page = door.get("/kiosk/cases/OH-1/result?lang=en")
+    assert page.status_code == 200
+    assert "result.pdf" not in page.text
+    assert CODE not in page.text
+    assert "<svg" in page.text
+    answer = door.get("/kiosk/cases/OH-1/result.pdf", follow_redirects=False)
+    assert answer.headers["location"] == "/kiosk/cases/OH-1/result"
+    assert not rpc.of("cases.download_result")
+
+
+def test_a_revoked_result_is_shown_without_a_download():
+    revoked = RESULT | {"status": "revoked", "ended_at": "2026-11-25T02:03:04Z", "end_reason": "error"}
+    _, door = signed_in({"cases.get_result": revoked})
+    page = door.get("/cases/OH-1/result?lang=en")
+    assert "result.pdf" not in page.text
+    assert CATALOGUES["en"]("revocation.error") in page.text

@@ -1,0 +1,149 @@
+"""The pages of a person's certificates, and what people are told before they begin a form."""
+
+from __future__ import annotations
+
+import pytest
+
+from contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooManyDrafts
+from gateway.i18n import CATALOGUES
+from services.cases.catalogue.yaml_loader import shipped
+from tests.support.gateway.channels import at, session_of
+from tests.support.gateway.fakes import NAME, FakeRpc, make_door
+from tests.support.gateway.results import NUMBER, RESULT
+from tests.support.gateway.sessions import signed_in
+
+EN = {"Accept-Language": "en", "Accept": "text/html"}
+PERMIT = shipped().get("residence-permit").description
+CERTIFICATE = RESULT | {"renewable_from": "2027-10-25", "may_renew": True}
+HALL = {"code": "here", "name": NAME, "address": {"en": "1 Main Street"}, "phone": "0826-5550100", "hours": None}
+BUTTON = f'action="/certificates/{NUMBER}/renew"'
+DAY = "lived_here_since"
+
+
+def certificates(*found, **more):
+    return {"cases.list_certificates": {"items": list(found), "next": None, "to_fetch": [], **more}}
+
+
+def test_certificates_need_a_sign_in_and_are_cards_that_lead_to_their_code() -> None:
+    assert make_door(FakeRpc()).get("/certificates", follow_redirects=False).status_code == 303
+    _, door = signed_in(certificates(CERTIFICATE, CERTIFICATE | {"may_renew": False}))
+    page = door.get("/certificates", headers=EN).text
+    assert f'href="/certificates/{NUMBER}"' in page
+    assert 'href="/cases/OH-1/result"' in page
+    assert page.count(BUTTON) == 1, "there is no button before the certificate can be renewed"
+
+
+def test_what_waits_at_a_hall_says_where() -> None:
+    waiting = {"case": "202611240000000017", "name": NAME, "item_name": NAME, "halls": [HALL]}
+    _, door = signed_in(certificates(to_fetch=[waiting]))
+    page = door.get("/certificates", headers=EN).text
+    assert "1 Main Street" in page
+    assert 'href="tel:0826-5550100"' in page
+    assert CATALOGUES["en"]("certificates.none") not in page
+
+
+@pytest.mark.parametrize(
+    ("status", "has_code"), [("valid", True), ("expired", True), ("superseded", False), ("revoked", False)]
+)
+def test_a_code_is_shown_only_of_what_may_still_be_given_out(status, has_code) -> None:
+    _, door = signed_in({"cases.get_certificate": CERTIFICATE | {"status": status}})
+    page = door.get(f"/certificates/{NUMBER}", headers=EN).text
+    assert ("oh-qr__svg" in page) == has_code
+
+
+def test_its_photo_is_read_at_the_place_where_its_holder_is_signed_in() -> None:
+    answers = {"cases.get_certificate": CERTIFICATE | {"photo": "f-1"}}
+    _, web = signed_in(answers)
+    _, app = at("onehall_app", answers | {"identity.get_web_session": session_of("app") | {"client": "app-pages"}})
+    assert 'src="/documents/f-1/pages/1"' in web.get(f"/certificates/{NUMBER}", headers=EN).text
+    assert 'src="/app/documents/f-1/pages/1"' in app.get(f"/app/certificates/{NUMBER}", headers=EN).text
+
+
+@pytest.mark.parametrize(
+    ("begun", "leads_to"),
+    [
+        (
+            {"draft": "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71", "case": None},
+            "/drafts/1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71/check?renewal=1",
+        ),
+        ({"draft": None, "case": "202611240000000017"}, "/cases/202611240000000017"),
+    ],
+)
+def test_the_button_leads_to_the_last_page_or_to_what_was_filed_with_it(begun, leads_to) -> None:
+    rpc, door = signed_in(
+        {"cases.renew_certificate": begun | {"files": []}, "identity.get_known_facts": {"name": "张三"}}
+    )
+    assert door.post(f"/certificates/{NUMBER}/renew", data={}).headers["location"] == leads_to
+    assert rpc.of("cases.renew_certificate") == [(NUMBER, {"name": "张三"})]
+
+
+@pytest.mark.parametrize(
+    ("error", "said"),
+    [
+        (ActionNotAllowed("renew_certificate", "valid"), "certificates.not-now"),
+        (ItemNotOnline("residence-permit"), "certificates.not-online"),
+        (TooManyDrafts(20), "draft.too-many"),
+    ],
+)
+def test_what_cannot_be_renewed_says_why(error, said) -> None:
+    _, door = signed_in({"cases.renew_certificate": error, "cases.get_certificate": CERTIFICATE})
+    answer = door.post(f"/certificates/{NUMBER}/renew", data={}, headers=EN)
+    assert answer.status_code == 409
+    assert CATALOGUES["en"](said) in answer.text
+
+
+def start(*hindrances, value=None, source=None):
+    questions = [{"field": DAY, "value": value, "source": source}]
+    return {"item": PERMIT, "drafts": [], "questions": questions, "hindrances": list(hindrances)} | {
+        "known": {"answers": {}, "sources": {}}
+    }
+
+
+def hindrance(reason, **more):
+    empty = {"field": None, "starts": None, "item": None, "certificate": None}
+    return empty | {"reason": reason, "otherwise": {"en": "Register first."}} | more
+
+
+TOO_EARLY = hindrance("too-early", field=DAY, starts="2027-06-02")
+
+
+def test_who_comes_too_early_reads_from_when_on_and_may_still_go_on() -> None:
+    def early(_, __, typed, ___):
+        return start(TOO_EARLY, value=typed[DAY]) if typed.get(DAY) else start()
+
+    asked = {"cases.get_start": early}
+    begun = {"cases.begin_draft": lambda draft, *_: {"id": draft}}
+    rpc, door = signed_in(asked | begun)
+    page = door.get("/items/residence-permit/apply", headers=EN).text
+    assert f'name="{DAY}"' in page
+    assert "Register first." not in page
+    typed = {DAY: "2026-12-02", "idempotency_key": "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"}
+    told = door.post("/items/residence-permit/apply", data=typed | {"begin": "1"}, headers=EN)
+    assert told.status_code == 422
+    assert "2 June 2027" in told.text
+    assert "Register first." in told.text
+    assert rpc.of("cases.begin_draft") == []
+    gone_on = door.post("/items/residence-permit/apply", data=typed | {"despite": "1"}, headers=EN)
+    assert gone_on.status_code == 303
+    ((_, _, _, answers),) = rpc.of("cases.begin_draft")
+    assert answers == {DAY: "2026-12-02"}, "people do not have to answer the same question again"
+
+
+def test_a_day_that_is_none_is_corrected_at_its_place() -> None:
+    def asked(_, __, typed, ___):
+        if typed.get(DAY):
+            raise InvalidInput([{"pointer": f"/form/{DAY}", "rule": "format", "value": "date"}])
+        return start()
+
+    _, door = signed_in({"cases.get_start": asked})
+    page = door.post("/items/residence-permit/apply", data={DAY: "soon", "begin": "1"}, headers=EN)
+    assert page.status_code == 422
+    assert f'href="#{DAY}"' in page.text
+    assert 'value="soon"' in page.text
+
+
+@pytest.mark.parametrize(("may_renew", "shown"), [(True, BUTTON), (False, 'href="/cases/OH-1/result"')])
+def test_who_holds_one_is_led_to_it_or_to_its_renewal(may_renew, shown) -> None:
+    held = {"number": NUMBER, "case": "OH-1", "valid_until": "2027-11-24", "may_renew": may_renew}
+    _, door = signed_in({"cases.get_start": start(hindrance("held", certificate=held))})
+    assert shown in door.get("/items/residence-permit/apply", headers=EN).text

@@ -1,0 +1,242 @@
+"""How the gateway gives out documents with an electronic seal, and what pages say of the seal."""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+import uuid
+from base64 import b64encode
+from typing import Any
+
+import pypdfium2
+import pytest
+import typst
+
+from contracts.actors import Actor
+from contracts.errors import UNSEALED, ActionNotAllowed, NotFound
+from gateway.certificates import download, pdf
+from gateway.files.upload_streaming import part_with
+from gateway.i18n import CATALOGUES
+from gateway.official_seals import documents
+from gateway.official_seals.service import Place
+from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.kiosk import PAGE as KIOSK_HEADERS
+from tests.support.gateway.kiosk import signed_in as signed_in_at_kiosk
+from tests.support.gateway.results import PRINTED, REFUSED, RESULT, made, name_of
+from tests.support.gateway.sessions import signed_in
+from tests.variants import long
+
+SEALED = b"%PDF-1.7 with a seal"
+PDF = "application/pdf"
+
+
+def stored(door: Any, content: bytes = SEALED, media_type: str = PDF) -> dict[str, Any]:
+    """Put a sealed document into the store, and return what `cases` says of it."""
+    digest = hashlib.sha256(content).hexdigest()
+    file = {"id": str(uuid.uuid4()), "length": len(content), "sha256": digest, "media_type": media_type}
+    door.app.state.files.store.write(file["id"], part_with(digest), content)
+    return file
+
+
+def test_whoever_may_download_the_result_gets_the_sealed_bytes() -> None:
+    rpc = FakeRpc({"cases.note_result_download": None})
+    door = make_door(rpc)
+    sealed = stored(door)
+    rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed, "has_seal": True}
+    rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
+    for address in ("result?lang=zh-Hans", "result/sealed"):
+        answer = door.get(f"/api/v1/cases/OH-1/{address}", headers=bearer())
+        assert (answer.content, answer.headers["content-type"]) == (SEALED, PDF)
+    noted = ("OH-1", "zh-Hans", sealed["sha256"], PRINTED["result"])
+    assert rpc.of("cases.note_result_download") == [noted] * 2
+
+
+def test_a_sealed_file_of_another_kind_is_given_out_as_it_is() -> None:
+    rpc = FakeRpc({"cases.note_result_download": None})
+    door = make_door(rpc)
+    sealed = stored(door, b"PK", "application/ofd")
+    rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed}
+    rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
+    assert door.get("/api/v1/cases/OH-1/result?lang=zh-Hans", headers=bearer()).content.startswith(b"%PDF")
+    answer = door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())
+    assert (answer.content, answer.headers["content-type"]) == (b"PK", "application/ofd")
+    assert 'filename="1-1-zh-Hans.ofd"' in answer.headers["content-disposition"]
+    rpc.answers["cases.download_sealed_result"] |= {name: PRINTED[name] for name in ("form", "name", "fields")}
+    assert name_of(door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())) == "居住证申领-张晓兰.ofd"
+
+
+@pytest.mark.parametrize(
+    ("error", "status"),
+    [(NotFound("sealed", "OH-1"), 404), (ActionNotAllowed("download_result", UNSEALED), 409)],
+)
+def test_without_a_seal_the_answer_says_what_to_do(error: Exception, status: int) -> None:
+    rpc = FakeRpc({"cases.download_sealed_result": error})
+    headers = bearer() | {"Accept-Language": "en"}
+    answer = make_door(rpc).get("/api/v1/cases/OH-1/result/sealed", headers=headers)
+    assert answer.status_code == status
+    if status == 409:
+        assert answer.json()["detail"] == CATALOGUES["en"]("result.unsealed")
+
+
+@pytest.mark.parametrize("language", CATALOGUES)
+def test_other_languages_say_that_they_are_translations(language: str) -> None:
+    is_translation = language != "zh-Hans"
+    assert (made(PRINTED | {"has_seal": True}, language) != made(PRINTED, language)) is is_translation
+
+
+@pytest.mark.parametrize("language", CATALOGUES)
+@pytest.mark.parametrize("state", ["sealed", "awaited", "on-request"])
+def test_the_page_of_a_result_says_where_the_seal_is(state: str, language: str) -> None:
+    seal = {"state": state, "media_type": None, "fault": None}
+    page = signed_in({"cases.get_result": RESULT | {"seal": seal}})[1].get(f"/cases/OH-1/result?lang={language}")
+    assert CATALOGUES[language](f"result.seal-{state}") in page.text
+
+
+def test_officers_read_why_the_seal_service_refuses() -> None:
+    seal = {"state": "awaited", "media_type": None, "fault": "the <certificate> has expired"}
+    _, door = signed_in({"cases.get_result": RESULT | {"seal": seal}}, roles=["officer"])
+    assert "the &lt;certificate&gt; has expired" in door.get("/cases/OH-1/result?lang=en").text
+
+
+def test_a_document_that_is_no_pdf_has_a_link_of_its_own() -> None:
+    address = "/cases/OH-1/result/sealed"
+    for media_type, is_linked in (("application/ofd", True), (PDF, False), (None, False)):
+        seal = {"state": "sealed", "media_type": media_type, "fault": None}
+        _, door = signed_in({"cases.get_result": RESULT | {"seal": seal}})
+        assert (address in door.get("/cases/OH-1/result?lang=en").text) is is_linked
+
+
+def test_the_page_without_a_seal_service_says_nothing_of_it() -> None:
+    _, door = signed_in({"cases.get_result": RESULT | {"seal": None}})
+    assert "electronic seal" not in door.get("/cases/OH-1/result?lang=en").text
+
+
+# Where the seal is
+
+
+def place_on(document: bytes) -> Place:
+    issuer = {"name": PRINTED["department_name"], "official_code": None, "seal": None}
+    printed = PRINTED | {"issuer": issuer, "paper": "card", "holder": None}
+    return documents.of({"id": "1", "identifier": None, "printed": printed}, document).place
+
+
+def assert_seal_is_over_issuer_and_date(printed: dict[str, Any], end_of_text: str) -> int:
+    """Check the place of the seal on the document of this result, and return the number of its page."""
+    document = made(printed)
+    place, pages = place_on(document), pypdfium2.PdfDocument(document)
+    assert place.page == len(pages)
+    page = pages[place.page - 1]
+    text = page.get_textpage()
+    assert page.get_width() / 2 < place.left < place.right < page.get_width()
+    band = "".join(text.get_text_bounded(place.left - 40, place.bottom, place.right + 40, place.top).split())
+    assert band == "签发机关：民政局签发日期：2026年11月24日"
+    assert "11月" in "".join(text.get_text_bounded(place.left, place.bottom, place.right, place.top).split())
+    assert end_of_text in "".join(text.get_text_bounded(bottom=place.top).split()), "no seal is on an empty page"
+    return place.page
+
+
+@pytest.mark.parametrize("counts", [(1, 17, 20, 23, 26), long(range(1, 70))], ids=["some", "all"])
+def test_the_seal_is_over_issuer_and_date_wherever_they_fall(counts: Any) -> None:
+    (name,) = PRINTED["fields"]
+    pages = set()
+    for count in counts:
+        # a reason may quote the date of another document
+        refusal = REFUSED | {"reason": "签发日期：2026年11月24日\n" * count}
+        certificate = PRINTED | {"fields": [*[name] * (count - 1), name | {"value": "最后一行"}]}
+        pages.add(assert_seal_is_over_issuer_and_date(refusal, "如不服本决定"))
+        pages.add(assert_seal_is_over_issuer_and_date(certificate, "最后一行"))
+    assert pages >= {1, 2}
+
+
+@pytest.mark.parametrize(("from_top", "is_moved"), [(660, False), (100, True)])
+def test_a_stored_document_of_the_previous_release_keeps_its_place_if_that_is_at_the_date(
+    from_top: int, is_moved: bool, tmp_path: Any
+) -> None:
+    template = tmp_path / "previous.typ"
+    template.write_text(
+        f'#set page(margin: (x: 68pt, top: {from_top}pt))\n#set text(font: "Noto Sans SC")\n签发日期：2026年11月24日',
+        encoding="utf-8",
+    )
+    place = place_on(typst.compile(str(template), font_paths=pdf._fonts()))
+    assert (place != Place(1, 200, 124, 313, 237)) is is_moved
+    assert place.bottom < 842 - from_top < place.top
+
+
+@pytest.mark.parametrize("has_validity", [True, False])
+def test_only_what_has_a_validity_is_valid_indefinitely(has_validity: bool) -> None:
+    endless = {"valid_until": None, "has_validity": has_validity}
+    text = pypdfium2.PdfDocument(made(PRINTED | endless))[0].get_textpage().get_text_bounded()
+    assert ("长期" in text) is has_validity
+    listed = {"items": [RESULT | endless], "next": None, "to_fetch": []}
+    _, door = signed_in({"cases.get_result": RESULT | endless, "cases.list_certificates": listed})
+    for address in ("/cases/OH-1/result", "/certificates"):
+        assert ("长期" in door.get(f"{address}?lang=zh-Hans").text) is has_validity
+
+
+# Printing
+
+PRINT = "/kiosk/print/results/OH-1"
+NOT_YET = ActionNotAllowed("download_result", UNSEALED)
+
+
+@pytest.fixture
+def unsealed(monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
+    """The answers of `cases` for a result whose seal is awaited. The gateway polls three times, without a pause."""
+
+    async def sheets(document: bytes) -> list[bytes]:
+        return [document]
+
+    monkeypatch.setattr(download, "SEAL_POLL_SECONDS", 2**-10)
+    monkeypatch.setattr(download, "SEAL_WAIT_SECONDS", 3 * 2**-10)
+    monkeypatch.setattr(download.page_images, "sheets", sheets)
+    return {
+        "cases.download_result": PRINTED | {"has_seal": True, "sealed": None},
+        "cases.download_sealed_result": NOT_YET,
+        "cases.note_result_download": None,
+    }
+
+
+def test_a_kiosk_waits_for_the_seal_and_prints_the_sealed_document_in_every_language(unsealed: dict[str, Any]) -> None:
+    rpc, door = signed_in_at_kiosk(**unsealed)
+    sealed = stored(door)
+    rpc.answers["cases.download_sealed_result"] = {"sealed": sealed}
+    page = door.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
+    assert b64encode(SEALED).decode() in page
+    assert CATALOGUES["en"]("kiosk-print.sealed-language") in page
+    assert rpc.of("cases.download_result") == [("OH-1", "zh-Hans", None)]
+    assert rpc.of("cases.note_result_download") == [("OH-1", "zh-Hans", sealed["sha256"], PRINTED["result"])]
+
+
+@pytest.mark.parametrize(("is_ofd", "title", "polls"), [(False, "no-seal", 3), (True, "seal-unprintable", 0)])
+def test_a_kiosk_says_that_the_seal_is_missing_and_prints_nothing(
+    unsealed: dict[str, Any], is_ofd: bool, title: str, polls: int
+) -> None:
+    rpc, door = signed_in_at_kiosk(**unsealed)
+    if is_ofd:
+        rpc.answers["cases.download_result"] |= {"sealed": stored(door, b"PK", "application/ofd")}
+    page = door.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
+    assert CATALOGUES["en"](f"kiosk-print.{title}") in page
+    assert 'name="despite" value="no-seal"' in page
+    assert "oh-sheet" not in page
+    assert len(rpc.of("cases.download_sealed_result")) == polls
+    assert not rpc.of("cases.note_result_download")
+
+
+def test_a_copy_that_somebody_asks_for_says_that_it_has_no_seal(
+    unsealed: dict[str, Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(pdf, "make_sheets", lambda data: (b"", [data["lines"][-1].encode()]))
+    rpc, door = signed_in_at_kiosk(**unsealed)
+    page = door.post(PRINT, data={"acting": "", "despite": "no-seal"}, headers=KIOSK_HEADERS).text
+    assert b64encode(b"This copy has no seal.").decode() in page
+    assert not rpc.of("cases.download_sealed_result")
+
+
+@pytest.mark.parametrize(("channel", "waits"), [("hall", True), ("web", False)])
+def test_a_download_at_a_counter_waits_for_the_seal(unsealed: dict[str, Any], channel: str, waits: bool) -> None:
+    rpc = FakeRpc(unsealed)
+    door = make_door(rpc)
+    rpc.answers["cases.download_sealed_result"] = {"sealed": stored(door)}
+    store, actor = door.app.state.files.store, Actor("carol", channel, channel)
+    answer = asyncio.run(download.give_out(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
+    assert (answer.body == SEALED) is waits

@@ -1,0 +1,115 @@
+"""People rate a case by answering its invitation with a digit, in a text message or in WeChat."""
+
+import json
+import time
+
+import pytest
+
+from contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
+from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_door
+from tests.support.gateway.wechat import TOKEN, message, signed
+from tests.support.gateway.wechat import said as said_in_chat
+
+SECRET = "a-secret-of-this-test-0123"
+NUMBER, CODE, WANG, PHONE = "202701010000018", "abcd-efgh-jkmn", "sub-wang", "13800000001"
+TENCENT = {"extend": "", "mobile": PHONE, "nationcode": "86", "sign": "OneHall", "text": "2", "time": 1798761600}
+ALIYUN = {
+    "phone_number": PHONE, "content": "２", "send_time": "2027-01-01 08:00:00", "dest_code": "1", "sequence_id": "9"
+}  # fmt: skip
+
+
+@pytest.fixture
+def rpc():
+    return FakeRpc(
+        {
+            "identity.find_sender": WANG,
+            "notify.find_invitation": NUMBER,
+            "cases.list_standing": {NUMBER: {"status": "closed", "progress_code": CODE}},
+            "cases.get_encounters_by_code": SHOWN,
+            "rating.rate_encounter": {"is_anonymous": False},
+        }
+    )
+
+
+def reply(rpc, provider, body, secret=SECRET):
+    door = make_door(rpc, sms_callback_secret=SECRET)
+    return door.post(f"/callbacks/sms/{provider}/{secret}/replies", content=json.dumps(body).encode())
+
+
+def chat(rpc, text):
+    door = make_door(rpc, wechat_token=TOKEN)
+    body = message(text, CreateTime=str(int(time.time())))
+    return said_in_chat(door.post("/callbacks/wechat", params=signed(), content=body.encode()))
+
+
+@pytest.mark.parametrize(("provider", "body", "ok"), [("tencent", TENCENT, "result"), ("aliyun", [ALIYUN], "code")])
+def test_a_digit_rates_the_case_that_the_invitation_was_for(rpc, provider, body, ok):
+    assert reply(rpc, provider, body).json()[ok] == 0
+    assert rpc.of("notify.find_invitation") == [(WANG, provider, "2027-01-01T00:00:00+00:00")]
+    assert rpc.of("cases.get_encounters_by_code") == [(NUMBER, CODE)]
+    ((shown, sequence, said, _),) = rpc.of("rating.rate_encounter")
+    assert (shown, sequence, said) == (SHOWN, None, {"score": 2})
+
+
+def test_only_identity_is_told_the_number(rpc):
+    reply(rpc, "tencent", TENCENT)
+    assert {name for name, arguments, _ in rpc.calls if PHONE in str(arguments)} == {"identity.find_sender"}
+
+
+@pytest.mark.parametrize("text", ["", "0", "6", "55", "TD", "good", "1 or 2", "５５", "5" * 1000])
+def test_any_other_text_has_no_effect(rpc, text):
+    assert reply(rpc, "tencent", TENCENT | {"text": text}).status_code == 200
+    assert rpc.calls == []
+
+
+@pytest.mark.parametrize(
+    ("method", "answer"),
+    [
+        ("identity.find_sender", None),
+        ("notify.find_invitation", None),
+        ("cases.list_standing", {NUMBER: {"status": "closed", "progress_code": None}}),
+        ("cases.get_encounters_by_code", NotFound("case")),
+        ("rating.rate_encounter", CaseAlreadyRated(NUMBER)),
+    ],
+)
+def test_what_cannot_be_rated_is_no_error_that_a_provider_would_repeat(rpc, method, answer):
+    rpc.answers[method] = answer
+    assert reply(rpc, "tencent", TENCENT).status_code == 200
+
+
+def test_while_a_service_is_away_the_provider_is_asked_to_repeat(rpc):
+    rpc.answers["notify.find_invitation"] = ServiceUnavailable("notify")
+    assert reply(rpc, "aliyun", [ALIYUN]).status_code == 503
+
+
+def test_nobody_without_the_secret_rates(rpc):
+    assert reply(rpc, "tencent", TENCENT, "another").status_code == 404
+    assert reply(rpc, "another", TENCENT).status_code == 404
+    assert rpc.calls == []
+
+
+@pytest.mark.parametrize("wrong", [{"time": "soon"}, {"time": 10**18}, {"time": None}])
+def test_a_reply_without_a_time_answers_nothing(rpc, wrong):
+    assert reply(rpc, "tencent", TENCENT | wrong).status_code == 200
+    assert reply(rpc, "aliyun", [ALIYUN | {"send_time": "yesterday"}]).status_code == 200
+    assert rpc.calls == []
+
+
+def test_in_wechat_the_same_digit_gets_an_answer(rpc):
+    assert "感谢您的评价" in chat(rpc, "5")
+    assert rpc.of("identity.find_sender") == [("wechat", "wang")]
+    rpc.answers["rating.rate_encounter"] = CaseAlreadyRated(NUMBER)
+    assert "已经评价过" in chat(rpc, "5")
+    rpc.answers["identity.find_sender"] = None
+    assert "没有可以在这里评价的申请" in chat(rpc, "5")
+    rpc.answers["identity.find_sender"] = ServiceUnavailable("identity")
+    assert "重试" in chat(rpc, "5") or "稍后" in chat(rpc, "5")
+
+
+def test_an_smsc_passes_replies_on_through_the_sender(rpc):
+    said = {"provider": "smpp", "phone": f"86{PHONE}", "text": "5", "at": "2027-01-01T00:00:00Z"}
+    door = make_door(rpc)
+    assert door.post("/api/v1/contacts/replies", json=said, headers=bearer(scope="cases")).status_code == 403
+    assert door.post("/api/v1/contacts/replies", json=said, headers=bearer(scope="contacts")).status_code == 204
+    assert rpc.of("notify.find_invitation") == [(WANG, "smpp", "2027-01-01T00:00:00+00:00")]
+    assert len(rpc.of("rating.rate_encounter")) == 1

@@ -1,0 +1,62 @@
+"""People are told once in each session that mails do not reach them. No page needs an additional call for this."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+
+MASKED = "w***@example.org"
+LINK = 'href="/account/security/address/mail"'
+
+
+def visiting(cookie: str = "onehall_web", **session: Any) -> tuple[Door, FakeRpc]:
+    rpc = FakeRpc({"identity.get_web_session": web_session() | {"unreachable": MASKED} | session})
+    door = make_door(rpc)
+    door.cookies.set(cookie, "secret")
+    return door, rpc
+
+
+@pytest.mark.parametrize(
+    ("language", "sentence"),
+    [
+        ("en", "Our emails to w***@example.org do not reach you. Check your email address."),
+        ("zh-Hans", "我们发往 w***@example.org 的邮件没有送达，请核对这个邮箱。"),
+        ("zh-Hant", "我們寄往 w***@example.org 的電郵沒有送達，請核對這個電郵地址。"),
+    ],
+)
+def test_one_page_says_it_and_where_to_change_it(language: str, sentence: str) -> None:
+    door, rpc = visiting()
+    page = door.get("/account/", headers={"Accept-Language": language}).text
+    assert sentence in page
+    assert LINK in page
+    assert MASKED not in door.get("/account/").text
+    assert len(rpc.of("identity.get_web_session")) == 1
+    assert {name for name, *_ in rpc.calls} == {"identity.get_web_session", "identity.answer_protocol"}
+
+
+def test_the_next_session_says_it_again() -> None:
+    door, _ = visiting()
+    door.get("/account/")
+    door.cookies.set("onehall_web", "another")
+    assert MASKED in door.get("/account/").text
+
+
+def test_an_error_page_leaves_it_to_the_next_one() -> None:
+    door, _ = visiting()
+    assert MASKED not in door.get("/no-such-page").text
+    assert MASKED in door.get("/account/").text
+
+
+def test_who_is_reached_reads_nothing() -> None:
+    door, _ = visiting(unreachable=None)
+    assert LINK not in door.get("/account/").text
+
+
+def test_an_identity_from_before_an_upgrade_does_not_know_it() -> None:
+    rpc = FakeRpc({"identity.get_web_session": web_session()})
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "secret")
+    assert door.get("/account/").status_code == 200

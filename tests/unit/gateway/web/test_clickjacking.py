@@ -1,0 +1,62 @@
+"""Other sites cannot show our pages inside their own, and signing out does not lead to an address of theirs."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from contracts.errors import SessionEnded, SignInRefused
+from gateway.app import create_app
+from gateway.http.content_security_policy import policy_for_redirect
+from tests.support.gateway.fakes import FakeRpc, addresses_for_people, make_door, make_settings
+
+NEVER_FRAMED = "frame-ancestors 'none'"
+
+
+def pages() -> list[tuple[str, str]]:
+    """Return the method and the address of every route for people. In the addresses, `x` stands for each parameter."""
+    app = create_app(make_settings(), FakeRpc())
+    found = [(method, re.sub(r"\{[^}]*\}", "x", path)) for method, path in addresses_for_people(app, "GET", "POST")]
+    assert len(found) > 40
+    return found
+
+
+@pytest.mark.attack("clickjacking")
+def test_no_page_is_framed() -> None:
+    def request(method: str, path: str):
+        # a new gateway each time, so that no rate limit responds instead of the page
+        door = make_door(AnyRpc({"identity.sign_in": SignInRefused()}))
+        return door.request(method, path, headers={"Accept": "text/html"})
+
+    responses = {page: request(*page) for page in pages()}
+    policies = {page: response.headers.get("content-security-policy", "") for page, response in responses.items()}
+    assert [page for page, policy in policies.items() if NEVER_FRAMED not in policy] == []
+    assert [page for page, response in responses.items() if response.status_code == 500] == []
+
+
+class AnyRpc(FakeRpc):
+    """Takes the place of the internal services when nobody is signed in. Every call is refused for which no answer is
+    given."""
+
+    async def send(self, call):
+        if call.name in self.answers:
+            return await super().send(call)
+        raise SessionEnded
+
+
+@pytest.mark.attack("clickjacking")
+@given(st.one_of(st.none(), st.text(), st.from_regex(r"https?://[a-z0-9.;' -]{1,20}(:\d+)?/?", fullmatch=True)))
+def test_no_address_of_a_client_takes_the_protection_away(address: str | None) -> None:
+    policy = policy_for_redirect(address)
+    assert policy.count("frame-ancestors") == 1
+    assert NEVER_FRAMED in policy
+
+
+@pytest.mark.attack("open redirect after the sign-out")
+@pytest.mark.parametrize("query", ["", "?next=https://evil.example", "?post_logout_redirect_uri=//evil.example"])
+def test_a_sign_out_leads_to_our_own_page(query: str) -> None:
+    answer = make_door(FakeRpc()).post(f"/logout{query}", data={"next": "https://evil.example"})
+    assert (answer.status_code, answer.headers["location"]) == (303, "/signed-out")

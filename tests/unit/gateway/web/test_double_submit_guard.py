@@ -1,0 +1,151 @@
+"""A press within the first moment of a page to which another press has led does nothing, and the page says so."""
+
+from __future__ import annotations
+
+import httpx2
+import pytest
+
+from gateway.web import double_submit_guard
+from gateway.web.form_recovery import SEEN_AT
+from tests.support.gateway.fakes import BASE, FILE
+from tests.support.gateway.form_recovery import HTML as AT_ONCE
+from tests.support.gateway.form_recovery import Browser, Identity, filled_form
+
+HTML = AT_ONCE | {"User-Agent": "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0"}
+CASE, ACTIONS = "/cases/OH-1", "/cases/OH-1/actions"
+TOLD = "<p>You pressed a button as soon as this page appeared"
+WAITING = FILE | {"actions": ["accept", "refuse"], "decisions": ["accept_and_approve"], "assigned": "me"}
+
+
+class Clock:
+    """The time of a gateway, which a test moves."""
+
+    def __init__(self) -> None:
+        self.now = 1_800_000_000.0
+
+    def timestamp(self) -> float:
+        return self.now
+
+
+@pytest.fixture
+def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
+    clock = Clock()
+    monkeypatch.setattr(double_submit_guard, "clock", clock)
+    return clock
+
+
+@pytest.fixture
+def officer(clock: Clock) -> Browser:
+    answers = {
+        "cases.get_case_file": WAITING,
+        "cases.act_on_case": {},
+        "cases.take_next_work": "OH-1",
+        "notify.list_letters": {"waiting": 1, "batches": [], "returned": []},
+    }
+    browser = Browser(Identity(answers))
+    browser.use("onehall_web", "web officer")
+    return browser
+
+
+def press(browser: Browser, page: httpx2.Response, sent_to: str = ACTIONS, **typed: str) -> httpx2.Response:
+    """Press a button on a page, and follow the redirects as a browser does."""
+    headers = HTML | {"Referer": str(page.url)}
+    return browser.door.post(sent_to, data=filled_form(page, sent_to, **typed), headers=headers, follow_redirects=True)
+
+
+def approve(browser: Browser, page: httpx2.Response, **typed: str) -> httpx2.Response:
+    return press(browser, page, next="accept_and_approve", **typed)
+
+
+def decisions(browser: Browser) -> int:
+    return len(browser.rpc.of("cases.act_on_case")) + len(browser.rpc.of("cases.decide_at_once"))
+
+
+def test_the_second_half_of_a_double_click_approves_nothing_and_keeps_what_was_typed(
+    officer: Browser, clock: Clock
+) -> None:
+    following = approve(officer, officer.door.get(CASE, headers=HTML))
+    assert decisions(officer) == 1
+    assert TOLD not in following.text
+    clock.now += 0.9
+    again = approve(officer, following, note="十分清楚")
+    assert decisions(officer) == 1
+    assert again.status_code == 200
+    assert TOLD in again.text
+    assert "十分清楚</textarea>" in again.text
+    # who presses again and again has not looked yet
+    clock.now += 0.9
+    assert TOLD in approve(officer, again).text
+    assert decisions(officer) == 1
+    clock.now += 5
+    approve(officer, again, note="十分清楚")
+    assert decisions(officer) == 2
+
+
+def test_who_looks_for_a_moment_is_not_held_up(officer: Browser, clock: Clock) -> None:
+    following = officer.door.get(CASE, headers=HTML)
+    for number in range(1, 11):
+        following = approve(officer, following)
+        assert decisions(officer) == number
+        clock.now += double_submit_guard.MOMENT
+
+
+def test_a_page_that_was_opened_by_a_link_or_before_an_upgrade_takes_a_press_at_once(officer: Browser) -> None:
+    approve(officer, officer.door.get(CASE, headers=HTML))
+    opened = officer.door.get(CASE, headers=HTML)
+    assert SEEN_AT not in opened.text
+    approve(officer, opened)
+    assert decisions(officer) == 2
+
+
+def test_programs_post_at_once(officer: Browser) -> None:
+    following = approve(officer, officer.door.get(CASE, headers=HTML))
+    form = filled_form(following, ACTIONS, next="accept_and_approve")
+    officer.door.post(ACTIONS, data=form, headers=AT_ONCE)
+    assert decisions(officer) == 2
+
+
+def test_a_slow_network_does_not_eat_the_moment(officer: Browser, clock: Clock) -> None:
+    page = officer.door.get(CASE, headers=HTML)
+    form = filled_form(page, ACTIONS, next="accept_and_approve")
+    redirect = officer.door.post(ACTIONS, data=form, headers=HTML)
+    # one second there, and one back
+    clock.now += 2
+    following = officer.door.get(redirect.headers["location"], headers=HTML)
+    clock.now += 2.5
+    approve(officer, following)
+    assert decisions(officer) == 1
+    clock.now += 5
+    approve(officer, following)
+    assert decisions(officer) == 2
+
+
+@pytest.mark.parametrize(("behind", "passes"), [(0.3, False), (-0.3, False), (3600, True), (-3600, True)])
+def test_the_clock_of_another_gateway_may_be_wrong(officer: Browser, clock: Clock, behind: float, passes: bool) -> None:
+    following = approve(officer, officer.door.get(CASE, headers=HTML))
+    clock.now += 0.5 - behind
+    approve(officer, following)
+    assert decisions(officer) == (2 if passes else 1)
+
+
+def test_a_question_is_asked_again_and_not_answered_unread(officer: Browser, clock: Clock) -> None:
+    question = press(officer, officer.door.get(CASE, headers=HTML), next="refuse", note="The premises are a home.")
+    assert 'name="sure"' in question.text
+    answer = {"sure": "yes", "next": "refuse", "refuse.reason": "The premises are a home."}
+    again = press(officer, question, **answer)
+    assert 'name="sure"' in again.text
+    assert TOLD in again.text
+    assert "The premises are a home.</textarea>" in again.text
+    assert decisions(officer) == 0
+    clock.now += 1
+    press(officer, again, **answer)
+    assert decisions(officer) == 1
+
+
+def test_a_form_without_fields_is_guarded_too(officer: Browser, clock: Clock) -> None:
+    officer.rpc.answers |= {"notify.begin_letter_batch": "b", "notify.post_letter_batch": None}
+    batch = "/department/letters/batches/00000000-0000-4000-8000-000000000000/posted"
+    form = {SEEN_AT: f"{clock.now:.3f}"}
+    headers = HTML | {"Referer": f"{BASE}/department/letters"}
+    assert officer.door.post(batch, data=form, headers=headers).status_code == 307
+    assert not officer.rpc.of("notify.post_letter_batch")

@@ -1,0 +1,324 @@
+"""A form that is sent after the session has ended comes back filled in, but only for the same person."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+from urllib.parse import quote
+
+import httpx2
+import pytest
+
+from contracts.errors import (
+    CaseChanged,
+    ServiceUnavailable,
+    StepUpRequired,
+    TooManyAttempts,
+)
+from gateway.rpc.calls import InternalError
+from tests.support.gateway.applicant_client import KEY, KeptDraft
+from tests.support.gateway.fakes import BASE, FILE, ITEM, NAME, documents_of, make_door
+from tests.support.gateway.form_recovery import HTML, Browser, Identity, filled_form
+
+QUESTIONS = f"/drafts/{KEY}/questions/1"
+AT_KIOSK = f"/kiosk/drafts/{KEY}/questions/full-name"
+"""The address of a question at a kiosk, which shows one question on each page."""
+WORDS = "Haus am Ende der Straße <b>二十分钟</b>"
+
+
+@pytest.fixture
+def browser() -> Browser:
+    return Browser(Identity())
+
+
+def send_late(browser: Browser, page: str, sent_to: str, opener: str = "anna", **typed: str) -> httpx2.Response:
+    """Open a page as the person `opener`, sign out in another window, and then send the form on the page. Return the
+    response to this."""
+    browser.use("onehall_web", f"web {opener}")
+    form = filled_form(browser.door.get(page, headers=HTML), sent_to, **typed)
+    browser.use("", None)
+    return browser.door.post(sent_to, data=form, headers=HTML | {"Referer": f"{BASE}{page}"})
+
+
+def test_a_form_comes_back_as_it_was_typed_and_nothing_is_sent(browser: Browser) -> None:
+    login = send_late(browser, QUESTIONS, QUESTIONS, full_name=WORDS, ground="study", people="3")
+    back = browser.sign_in(login, "anna")
+    page = browser.door.get(back.headers["location"], headers=HTML)
+    assert page.url.path == QUESTIONS
+    assert "&lt;b&gt;二十分钟&lt;/b&gt;" in page.text
+    assert re.search(r'value="study"[^>]* checked', page.text)
+    assert "We have kept what you typed" in page.text
+    assert not browser.rpc.of("cases.save_draft")
+    # after the form was sent, it is stored nowhere
+    browser.door.post(QUESTIONS, data=filled_form(page, QUESTIONS, full_name=WORDS), headers=HTML)
+    assert browser.rpc.of("cases.save_draft")
+    assert browser.rpc.kept == {}
+
+
+@pytest.mark.attack("a session ends while a person types, and the next person at the browser reads the text")
+def test_somebody_else_gets_neither_the_text_nor_a_hint(browser: Browser) -> None:
+    login = send_late(browser, "/cases/OH-1", "/cases/OH-1/actions", "officer", note=WORDS, action="refuse")
+    back = browser.sign_in(login, "berta")
+    assert back.headers["location"] == "/"
+    (kept,) = browser.rpc.kept
+    page = browser.door.get(f"{QUESTIONS}?unsent={kept}", headers=HTML)
+    assert "二十分钟" not in page.text
+    assert "We have kept what you typed" not in page.text
+
+
+@pytest.mark.attack("an open form is filed for the person who is signed in now, or for the next one at the counter")
+def test_the_text_is_of_who_typed_it_not_of_who_was_signed_in_last(browser: Browser) -> None:
+    browser.use("onehall_web", "web anna")
+    form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS)
+    browser.use("onehall_web", "web berta")
+    page = browser.door.post(QUESTIONS, data=form, headers=HTML | {"Referer": f"{BASE}{QUESTIONS}"})
+    assert page.status_code == 409, "nothing is filed in Berta's name"
+    assert not browser.rpc.of("cases.save_draft")
+    assert "二十分钟" not in page.text
+    assert [opener for opener, _ in browser.rpc.kept.values()] == [["anna", None]]
+
+
+def test_secrets_are_not_kept_and_buttons_alone_are_nothing(browser: Browser) -> None:
+    secrets = {"password": "p-1", "new_password": "p-2", "code": "123456", "credential": "{}"}
+    page, sent_to = "/cases/OH-1", "/cases/OH-1/actions"
+    login = send_late(browser, page, sent_to, "officer", action="accept", note="", **secrets)
+    assert login.headers["location"] == f"/login/start?next={quote(page, safe='')}"
+    send_late(browser, page, sent_to, "officer", next="accept", shown="overdue", assigned="officer2")
+    send_late(browser, page, sent_to, "officer", action="accept", note="text", **secrets)
+    ((_, form),) = browser.rpc.kept.values()
+    assert not set(secrets.values()) & {value for _, value in form["typed"]}
+
+
+@pytest.mark.attack("strangers fill the database with such texts")
+def test_a_stranger_has_nothing_kept(browser: Browser) -> None:
+    for opener in ("", "forged", "eyJvZiI6WyJhbm5hIl19"):
+        browser.door.post(QUESTIONS, data={"full_name": WORDS, "_opener": opener}, headers=HTML)
+    assert browser.rpc.kept == {}
+
+
+def test_a_file_has_to_be_chosen_again_but_not_the_text_typed_beside_it(browser: Browser) -> None:
+    page, identity = "/cases/OH-1/correct", {"code": "identity", "name": NAME, "required": True, "source": "applicant"}
+    about = {
+        "item": ITEM | {"documents": [identity]},
+        "documents": documents_of({"code": "identity", "types": ["pdf"]}),
+    }
+    browser.rpc.answers["cases.get_case_file"] = FILE | about | {"actions": ["correct"]}
+    browser.use("onehall_web", "web anna")
+    form = filled_form(browser.door.get(page, headers=HTML), page, full_name=WORDS)
+    browser.use("", None)
+    files = {"_file.identity": ("a.pdf", b"%PDF-1.7" * 50_000)}
+    sent = f"{page}/documents/identity"
+    login = browser.door.post(sent, data=form, files=files, headers=HTML | {"Referer": f"{BASE}{page}"})
+    page = browser.door.get(browser.sign_in(login, "anna").headers["location"], headers=HTML)
+    assert "二十分钟" in page.text
+    assert "Choose them again" in page.text
+
+
+def test_a_higher_level_that_is_asked_for_loses_nothing_either(browser: Browser) -> None:
+    browser.use("onehall_web", "web anna")
+    form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS, ground="home")
+    browser.rpc.answers["cases.save_draft"] = StepUpRequired(2)
+    asked = browser.door.post(QUESTIONS, data=form, headers=HTML | {"Referer": f"{BASE}{QUESTIONS}"})
+    assert "acr=2" in asked.headers["location"]
+    page = browser.door.get(browser.sign_in(asked, "anna").headers["location"], headers=HTML)
+    assert "二十分钟" in page.text
+
+
+def test_what_a_clerk_typed_waits_until_the_citizen_is_back(browser: Browser) -> None:
+    address = f"/hall/visit{QUESTIONS}"
+    browser.use("onehall_visit", "karl clerk")
+    form = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS)
+    browser.use("", None)
+    counter = browser.door.post(address, data=form, headers=HTML | {"Referer": f"{BASE}{address}"})
+    login = browser.door.get(counter.headers["location"], headers=HTML)
+    there = browser.sign_in(login, "clerk", "hall")
+    page = browser.door.get(there.headers["location"], headers=HTML)
+    assert "what you typed for the last person" in page.text
+    assert "二十分钟" not in page.text
+    card = filled_form(page, "/hall/visits", id_number="1")
+    browser.rpc.answers["identity.prove_presence"] = {"presence_token": "p"}
+    browser.rpc.answers |= {"identity.open_visit": "lena clerk", "identity.end_visit": None}
+    assert browser.door.post("/hall/visits", data=card, headers=HTML).headers["location"] == "/hall/visit/"
+    browser.rpc.answers["identity.open_visit"] = "karl clerk"
+    begun = browser.door.post("/hall/visits", data=card, headers=HTML)
+    again = browser.door.get(begun.headers["location"], headers=HTML)
+    assert again.url.path == address
+    assert "二十分钟" in again.text
+
+
+@pytest.mark.attack("an open form is filed for the person who is signed in now, or for the next one at the counter")
+def test_a_page_of_the_citizen_before_files_nothing_for_the_next(browser: Browser) -> None:
+    address = f"/hall/visit{QUESTIONS}"
+    browser.use("onehall_visit", "karl clerk")
+    form = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS, ground="home")
+    browser.use("onehall_visit", "lena clerk")
+    page = browser.door.post(address, data=form, headers=HTML)
+    assert page.status_code == 409
+    assert not browser.rpc.of("cases.save_draft")
+
+
+def test_a_script_is_told_that_the_session_is_over(browser: Browser) -> None:
+    for address in ("/inbox/browsers/remove", "/drafts/d-1", "/account/security/passkey/options"):
+        told = browser.door.post(address, headers={"Accept": "application/json"})
+        assert told.status_code == 401, "a script would take a page for a successful answer"
+
+
+def test_a_kiosk_keeps_nothing(browser: Browser) -> None:
+    browser.use("onehall_kiosk", "kiosk anna")
+    form = filled_form(browser.door.get(AT_KIOSK, headers=HTML), AT_KIOSK, full_name=WORDS)
+    for cookie, secret, leads_to in (("", None, "/kiosk/sign-in?next="), ("onehall_kiosk", "kiosk berta", "/kiosk/")):
+        browser.use(cookie, secret)
+        assert browser.door.post(AT_KIOSK, data=form, headers=HTML).headers["location"].startswith(leads_to)
+    assert browser.rpc.kept == {}
+
+
+def test_no_page_tells_a_clients_address_who_is_signed_in() -> None:
+    posts = {"page": "form_post", "action": "https://rp.example/cb", "fields": [["code", "c"]]}
+    browser = Browser(Identity({"identity.answer_authorization": posts}))
+    browser.use("onehall_web", "web anna")
+    page = browser.door.get("/oauth/authorize?client_id=rp", headers=HTML)
+    assert "https://rp.example/cb" in page.text
+    assert "_opener" not in page.text.partition("https://rp.example/cb")[2].partition("</form>")[0]
+
+
+@pytest.mark.parametrize("place", ["", "/kiosk"])
+@pytest.mark.parametrize(
+    "error", [ServiceUnavailable("cases"), InternalError("x"), TooManyAttempts(5), CaseChanged("OH-1", 9)]
+)
+def test_an_error_leads_back_to_what_was_typed(browser: Browser, error: Exception, place: str) -> None:
+    address = AT_KIOSK if place else QUESTIONS
+    browser.use(f"onehall_{place[1:] or 'web'}", f"{place[1:] or 'web'} anna")
+    typed = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS, ground="home")
+    browser.rpc.answers["cases.save_draft"] = error
+    said = HTML | {"Referer": f"{BASE}{address}"}
+    failed = browser.door.post(address, data=typed, headers=said)
+    assert failed.status_code >= 409
+    back = f"{address}?unsent=back"
+    sent_back = filled_form(failed, back)
+    # the page itself cannot be shown either, but the address still allows another try
+    browser.rpc.answers["cases.get_draft"] = ServiceUnavailable("cases")
+    again = browser.door.post(back, data=sent_back | {"full_name": WORDS}, headers=said)
+    assert again.status_code == 503
+    browser.rpc.answers["cases.get_draft"] = KeptDraft().read()
+    page = browser.door.post(back, data=filled_form(again, back) | {"full_name": WORDS}, headers=said)
+    assert page.status_code == 200
+    assert "&lt;b&gt;二十分钟&lt;/b&gt;" in page.text
+    assert "We have kept what you typed" in page.text
+    assert len(browser.rpc.of("cases.save_draft")) == 1, "nothing is sent again by itself"
+
+
+def test_a_page_that_had_answered_a_post_is_found_under_its_own_address(browser: Browser) -> None:
+    sent_to = "/cases/OH-1/actions"
+    browser.use("onehall_web", "web officer")
+    typed = {"refuse.reason": WORDS, "action": "refuse"}
+    asked = browser.door.post(
+        sent_to, data=filled_form(browser.door.get("/cases/OH-1", headers=HTML), sent_to, **typed)
+    )
+    form = filled_form(asked, sent_to, sure="yes") | typed
+    stood_on = HTML | {"Referer": f"{BASE}{sent_to}"}
+    browser.rpc.answers["cases.act_on_case"] = ServiceUnavailable("cases")
+    failed = browser.door.post(sent_to, data=form, headers=stood_on)
+    back = f"{sent_to}?unsent=back"
+    posted = filled_form(failed, back) | typed
+    on = browser.door.post(back, data=posted, headers=stood_on)
+    assert (on.status_code, on.headers["location"]) == (307, "/cases/OH-1?unsent=back"), (
+        "status 307 makes the browser send the form again"
+    )
+    assert "二十分钟" in browser.door.post(on.headers["location"], data=posted, headers=stood_on).text
+    browser.use("", None)
+    login = browser.door.post(sent_to, data=form, headers=stood_on)
+    there = browser.door.get(browser.sign_in(login, "officer").headers["location"], headers=HTML)
+    assert "二十分钟" in browser.door.get(there.headers["location"], headers=HTML).text
+
+
+def test_who_has_no_account_yet_loses_nothing_either() -> None:
+    browser = Browser(Identity({"identity.begin_registration": ServiceUnavailable("identity")}))
+    said = HTML | {"Referer": f"{BASE}/register"}
+    typed = {"email": "anna@example.org", "phone": "13800138000"}
+    failed = browser.door.post("/register", data=typed, headers=said)
+    assert failed.status_code == 503
+    page = browser.door.post("/register?unsent=back", data=filled_form(failed, "/register?unsent=back"), headers=said)
+    assert 'value="anna@example.org"' in page.text
+
+
+def test_a_sign_in_that_finds_identity_away_keeps_the_text_on_the_page(browser: Browser) -> None:
+    browser.rpc.answers["identity.keep_unsent_form"] = ServiceUnavailable("identity")
+    page = send_late(browser, QUESTIONS, QUESTIONS, full_name="二十分钟")
+    assert page.status_code == 503
+    assert 'value="二十分钟"' in page.text
+
+
+def test_the_way_back_is_of_who_typed(browser: Browser) -> None:
+    browser.use("onehall_web", "web anna")
+    typed = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS, _sent_to=QUESTIONS)
+    browser.use("onehall_web", "web berta")
+    assert "二十分钟" not in browser.door.post(f"{QUESTIONS}?unsent=back", data=typed, headers=HTML).text
+    # the session ends once more, and the form is kept again
+    browser.use("", None)
+    login = browser.door.post(f"{QUESTIONS}?unsent=back", data=typed, headers=HTML)
+    page = browser.door.get(browser.sign_in(login, "anna").headers["location"], headers=HTML)
+    assert "二十分钟" in page.text
+
+
+def test_identity_that_is_away_loses_nothing(browser: Browser) -> None:
+    browser.use("onehall_web", "web anna")
+    typed = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name="二十分钟")
+    browser = Browser(Identity({"identity.get_web_session": ServiceUnavailable("identity")}))
+    browser.use("onehall_web", "web anna")
+    failed = browser.door.post(QUESTIONS, data=typed, headers=HTML | {"Referer": f"{BASE}{QUESTIONS}"})
+    assert failed.status_code == 503
+    assert 'value="二十分钟"' in failed.text
+
+
+NEW_KEY = "B" * 43
+
+
+def change_key(browser: Browser, **settings: Any) -> None:
+    """Replace the gateway by one whose cookie key has changed, as operators do. The browser keeps its cookies."""
+    cookies = browser.door.cookies
+    browser.door = make_door(browser.rpc, cookie_key=NEW_KEY, **settings)
+    browser.door.cookies = cookies
+
+
+def test_a_form_that_was_open_while_the_key_changed_is_sent(browser: Browser) -> None:
+    browser.use("onehall_web", "web anna")
+    form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS, ground="home")
+    change_key(browser, other_cookie_key="A" * 43)
+    browser.door.post(QUESTIONS, data=form, headers=HTML)
+    assert len(browser.rpc.of("cases.save_draft")) == 1
+    # and if somebody else is signed in by then, it is kept for Anna
+    browser.use("onehall_web", "web berta")
+    assert browser.door.post(QUESTIONS, data=form, headers=HTML).status_code == 409
+    assert [opener for opener, _ in browser.rpc.kept.values()] == [["anna", None]]
+
+
+@pytest.mark.parametrize("next_citizen", ["karl clerk", "lena clerk"])
+def test_a_form_that_nobody_can_assign_is_filed_for_nobody_at_a_counter(browser: Browser, next_citizen: str) -> None:
+    address = f"/hall/visit{QUESTIONS}"
+    browser.use("onehall_visit", "karl clerk")
+    form = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS, ground="home")
+    change_key(browser)
+    browser.use("onehall_visit", next_citizen)
+    refused = browser.door.post(address, data=form, headers=HTML)
+    assert refused.status_code == 409
+    assert "二十分钟" not in refused.text, "the next citizen sees the screen"
+    assert not browser.rpc.of("cases.save_draft")
+
+
+@pytest.mark.parametrize("is_signed_in", [True, False])
+def test_a_form_that_nobody_can_assign_is_not_lost_for_its_author(browser: Browser, *, is_signed_in: bool) -> None:
+    browser.use("onehall_web", "web anna")
+    form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name="二十分钟", ground="home")
+    change_key(browser)
+    browser.use("onehall_web", "web anna" if is_signed_in else None)
+    said = HTML | {"Referer": f"{BASE}{QUESTIONS}"}
+    refused = browser.door.post(QUESTIONS, data=form, headers=said)
+    assert refused.status_code == 409
+    assert not browser.rpc.of("cases.save_draft")
+    assert ('target="_blank"' in refused.text) is not is_signed_in
+    browser.use("onehall_web", "web anna")
+    back = f"{QUESTIONS}?unsent=back"
+    page = browser.door.post(back, data=filled_form(refused, back), headers=said)
+    assert 'value="二十分钟"' in page.text
+    browser.door.post(QUESTIONS, data=filled_form(page, QUESTIONS), headers=said)
+    assert len(browser.rpc.of("cases.save_draft")) == 1

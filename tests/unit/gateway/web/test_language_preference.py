@@ -1,0 +1,89 @@
+"""If somebody chooses a language on a page, it is saved once with the account."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from contracts.errors import ServiceUnavailable
+from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+
+SAVED = [("en",)]
+
+
+def visiting(**session: Any) -> tuple[Door, FakeRpc]:
+    known = web_session() | {"locale": "zh-Hans", "language_chosen": True} | session
+    saving = {"identity.choose_language": None, "notify.choose_language": None}
+    rpc = FakeRpc({"identity.get_web_session": known} | saving)
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "secret")
+    return door, rpc
+
+
+def saved(rpc: FakeRpc) -> list[tuple[Any, ...]]:
+    assert rpc.of("identity.choose_language") == rpc.of("notify.choose_language")
+    return rpc.of("identity.choose_language")
+
+
+def test_what_is_chosen_is_saved_and_no_other_page_asks_for_it() -> None:
+    door, rpc = visiting()
+    door.get("/account/")
+    assert saved(rpc) == []
+    assert 'lang="en"' in door.get("/account/?lang=en").text
+    door.get("/account/")
+    assert saved(rpc) == SAVED
+
+
+def test_a_link_on_another_site_chooses_nothing() -> None:
+    door, rpc = visiting()
+    door.get("/account/?lang=en", headers={"sec-fetch-site": "cross-site"})
+    assert saved(rpc) == []
+
+
+def test_what_was_chosen_before_the_sign_in_is_saved_after_it() -> None:
+    door, rpc = visiting()
+    door.cookies.delete("onehall_web")
+    door.get("/register/done?lang=en")
+    door.cookies.set("onehall_web", "secret")
+    door.get("/account/")
+    door.get("/account/")
+    assert saved(rpc) == SAVED
+    assert "onehall_chosen_language" not in door.cookies
+
+
+@pytest.mark.parametrize(("has_chosen", "expected"), [(False, SAVED), (True, [])])
+def test_a_browsers_old_choice_counts_until_there_is_one_of_the_account(has_chosen: bool, expected: Any) -> None:
+    door, rpc = visiting(language_chosen=has_chosen)
+    door.cookies.set("onehall_language", "en")
+    door.get("/account/")
+    assert saved(rpc) == expected
+
+
+def test_the_last_choice_counts_whichever_gateway_has_saved_the_one_before() -> None:
+    first, rpc = visiting()
+    second = make_door(rpc)
+    second.cookies.set("onehall_web", "secret")
+    for door in (first, second):
+        door.get("/account/")
+    first.get("/account/?lang=en")
+    second.get("/account/?lang=zh-Hans")
+    assert saved(rpc) == [("en",), ("zh-Hans",)]
+
+
+@pytest.mark.parametrize("away", ["identity", "notify"])
+def test_a_choice_that_could_not_be_saved_is_saved_by_the_next_page(away: str) -> None:
+    door, rpc = visiting()
+    rpc.answers[f"{away}.choose_language"] = ServiceUnavailable(away)
+    door.get("/account/?lang=en")
+    rpc.answers[f"{away}.choose_language"] = None
+    rpc.calls.clear()
+    door.get("/account/")
+    door.get("/account/")
+    assert saved(rpc) == SAVED
+
+
+def test_a_page_is_there_though_nothing_can_be_saved() -> None:
+    door, rpc = visiting()
+    rpc.answers["identity.choose_language"] = ServiceUnavailable("identity")
+    assert door.get("/account/?lang=en").status_code == 200

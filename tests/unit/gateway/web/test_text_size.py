@@ -1,0 +1,132 @@
+"""Larger text can be chosen on any page. The choice is saved for the person, or in the browser if nobody is signed
+in."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from contracts.errors import ServiceUnavailable
+from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+
+IS_LARGE = 'class="govuk-template oh-large"'
+LARGER, USUAL = "?text-size=large", "?text-size=usual"
+
+
+def visiting(**session: Any) -> tuple[Door, FakeRpc]:
+    rpc = FakeRpc({"identity.get_web_session": web_session() | session, "identity.choose_text_size": None})
+    door = make_door(rpc)
+    door.cookies.set("onehall_web", "secret")
+    return door, rpc
+
+
+def test_it_stays_in_a_browser_where_nobody_is_signed_in() -> None:
+    door = make_door(FakeRpc())
+    page = door.get("/verify").text
+    assert IS_LARGE not in page
+    assert f'href="{LARGER}"' in page
+    assert f'href="{USUAL}"' in door.get(f"/verify{LARGER}").text
+    assert IS_LARGE in door.get("/help").text
+    door.get(f"/verify{USUAL}")
+    assert IS_LARGE not in door.get("/help").text
+
+
+def test_it_is_saved_for_the_person_once() -> None:
+    door, rpc = visiting()
+    assert IS_LARGE in door.get(f"/account/{LARGER}").text
+    assert rpc.of("identity.choose_text_size") == [(True,)]
+    rpc.answers["identity.get_web_session"] |= {"large_text": True}
+    door.get("/account/")
+    assert rpc.of("identity.choose_text_size") == [(True,)]
+
+
+def test_the_last_choice_counts_whichever_gateway_has_saved_the_one_before() -> None:
+    first, rpc = visiting(large_text=False)
+    second = make_door(rpc)
+
+    def is_large(door: Door, other: Door, choice: str = "") -> bool:
+        """Open a page in the browser whose last page came from the `other` gateway."""
+        door.cookies = other.cookies
+        return IS_LARGE in door.get(f"/account/{choice}").text
+
+    assert not is_large(second, first)
+    assert is_large(first, second, LARGER)
+    rpc.answers["identity.get_web_session"] |= {"large_text": True}
+    assert is_large(first, first)
+    assert not is_large(second, first, USUAL)
+    assert not is_large(first, second), "though this gateway still knows the choice before"
+    assert rpc.of("identity.choose_text_size") == [(True,), (False,)]
+
+
+def test_a_choice_that_could_not_be_saved_is_saved_by_the_next_page() -> None:
+    door, rpc = visiting(large_text=False)
+    rpc.answers["identity.choose_text_size"] = ServiceUnavailable("identity")
+    door.get(f"/account/{LARGER}")
+    rpc.answers["identity.choose_text_size"] = None
+    rpc.calls.clear()
+    for _ in range(2):
+        assert IS_LARGE in door.get("/account/").text
+    assert rpc.of("identity.choose_text_size") == [(True,)]
+
+
+def test_the_persons_choice_counts_in_every_browser() -> None:
+    door, _ = visiting(large_text=True)
+    door.cookies.set("onehall_text_size", "usual")
+    assert IS_LARGE in door.get("/account/").text
+    door, rpc = visiting(large_text=False)
+    door.cookies.set("onehall_text_size", "large")
+    assert IS_LARGE not in door.get("/account/").text
+    assert rpc.of("identity.choose_text_size") == []
+
+
+def test_what_was_chosen_before_the_sign_in_is_saved_after_it() -> None:
+    door, rpc = visiting(large_text=None)
+    door.cookies.set("onehall_text_size", "large")
+    assert IS_LARGE in door.get("/account/").text
+    assert rpc.of("identity.choose_text_size") == [(True,)]
+
+
+def test_who_has_just_chosen_it_has_it_after_the_sign_in_though_the_account_says_otherwise() -> None:
+    door, rpc = visiting(large_text=False)
+    door.cookies.delete("onehall_web")
+    door.get(f"/verify{LARGER}")
+    door.cookies.set("onehall_web", "secret")
+    assert IS_LARGE in door.get("/account/").text
+    assert rpc.of("identity.choose_text_size") == [(True,)]
+    assert "onehall_chosen_text_size" not in door.cookies
+
+
+@pytest.mark.parametrize("site", ["cross-site", "same-site"])
+def test_a_link_on_another_site_chooses_nothing(site: str) -> None:
+    door, rpc = visiting()
+    door.get(f"/account/{LARGER}", headers={"sec-fetch-site": site})
+    assert rpc.of("identity.choose_text_size") == []
+
+
+def test_a_page_is_there_though_nothing_can_be_saved() -> None:
+    door, rpc = visiting()
+    rpc.answers["identity.choose_text_size"] = ServiceUnavailable("identity")
+    assert IS_LARGE in door.get(f"/account/{LARGER}").text
+
+
+def test_a_page_that_leads_on_takes_it_along() -> None:
+    door = make_door(FakeRpc())
+    assert door.get(f"/account/{LARGER}").status_code == 303
+    assert IS_LARGE in door.get("/help").text
+
+
+def test_what_was_typed_comes_back_with_larger_text() -> None:
+    door = make_door(FakeRpc())
+    door.cookies.set("onehall_registration", "s")
+    shown = door.get("/register/details").text
+    assert f'formaction="{LARGER}&amp;unsent=back"' in shown
+    typed = {"name": "Ayşe", "id_number": "A1", "_sent_to": "/register/details"}
+    page = door.post(f"/register/details{LARGER}&unsent=back", data=typed).text
+    assert IS_LARGE in page
+    assert 'value="Ayşe"' in page
+
+
+def test_a_kiosk_has_its_own_size() -> None:
+    door = make_door(FakeRpc())
+    assert "oh-large" not in door.get(f"/kiosk/{LARGER}").text
