@@ -27,7 +27,7 @@ _MIGRATION_LOCK = 0x0A1E
 _LOOK_AGAIN_SECONDS = 0.5
 _WITHOUT_LIMITS = "SET statement_timeout = 0; SET lock_timeout = 0"
 """Switches off the time limits that the database role may have. They are meant for the services, not for migrations
-(docs/planning.md)."""
+(docs/operate/install/planning.md)."""
 _NOTE_TYPES = (
     f"INSERT INTO event_types (type, after) SELECT type, ({LAST_POSITION}) FROM unnest(%s::text[]) AS new (type)"  # noqa: S608
     " ON CONFLICT (type) DO NOTHING"

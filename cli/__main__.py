@@ -91,7 +91,7 @@ def main() -> None:
             raise
         _fail(
             "the database belongs to another release than this command: run `python -m chassis.migrate`"
-            " (docs/upgrade.md)"
+            " (docs/operate/install/upgrade.md)"
         )
 
 

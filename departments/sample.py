@@ -1,5 +1,5 @@
 """A small case system of a department. Copy it, and put your own database and pages in the place of its tables and
-commands. `docs/case-system.md` tells how to try it.
+commands. `docs/integrate/case-system.md` tells how to try it.
 
 It may be killed at any moment, and so may the platform. Nothing is lost or done twice, because of three rules:
 

@@ -9,7 +9,7 @@ MAX_PICTURES = 3
 """The most pictures in a rating, a message or a further question."""
 MOST_AT_ONCE = 250_000_000
 """The most bytes that all files in one form may have together. A proxy in front of the gateway accepts little more
-(docs/kubernetes.md)."""
+(docs/operate/install/kubernetes.md)."""
 MAX_WINDOW = 60
 """The longest name of the window or the person in a rating."""
 MAX_REASON = 1_000

@@ -1,6 +1,7 @@
 """Lists which tests send an attack or a wrong input: `python -m tests.attacks WORD …` shows the rows with these words.
 
-The tests are marked with their rows in docs/security.md (`attack`) and docs/bad-input.md (`bad_input`).
+The tests are marked with their rows in docs/develop/threats.md (`attack`) and docs/integrate/api/errors.md
+(`bad_input`).
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from pathlib import Path
 
 from tests.support.repository import ROOT, find_files
 
-PAGES = {"attack": ROOT / "docs" / "security.md", "bad_input": ROOT / "docs" / "bad-input.md"}
+PAGES = {"attack": ROOT / "docs/develop/threats.md", "bad_input": ROOT / "docs/integrate/api/errors.md"}
 LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
 ROW = re.compile(r"^\| (.+?) \| .* \|$", re.MULTILINE)
 

@@ -14,6 +14,6 @@ class RelaySettings(ManagingSettings):
         ge=1,
         description=(
             "how many whole months of events are kept besides the current one. Without it, all events are "
-            "kept ([The event history](events.md#the-event-history))"
+            "kept ([The event history](docs/operate/run/events.md#the-event-history))"
         ),
     )

@@ -116,7 +116,9 @@ def show(number: str, as_json: bool) -> None:
         dead = _dead(number, published.queues)
         lines += [_about(event, published, heard, dead, found["queues"]) for event in published.events]
         if not published.events:
-            lines.append(Line(State.NOTE, "events", "are no longer kept (docs/events.md#the-event-history)"))
+            lines.append(
+                Line(State.NOTE, "events", "are no longer kept (docs/operate/run/events.md#the-event-history)")
+            )
     else:
         lines.append(Line(State.UNSEEN, "events", "the database of cases does not answer", next="onehall doctor"))
     messages = found["messages"]

@@ -174,7 +174,7 @@ def _replicas(name: str, cores: float) -> int:
 def size(people: int, filings: float, file: Path | None, as_json: bool) -> None:
     """Say which machines a platform for so many people needs.
 
-    The answer is for the busiest hour of the busiest day. docs/planning.md says how it is computed.
+    The answer is for the busiest hour of the busiest day. docs/operate/install/planning.md says how it is computed.
     """
     costs, use = _read(file) if file else read_shipped(COSTS), Use(filings=filings)
     found = compute(people, use, costs)
@@ -246,7 +246,7 @@ def _in_words(people: int, found: Size, costs: Mapping[str, Any]) -> Iterator[st
     yield from _limits(found, "Mi", "Gi")
     yield from _with_compose(found)
     yield f"\nMeasured on {costs['measured']}: {costs['machine']}."
-    yield "docs/planning.md says what is assumed, and what else you need."
+    yield "docs/operate/install/planning.md says what is assumed, and what else you need."
 
 
 def _limits(found: Size, mega: str, giga: str) -> Iterator[str]:

@@ -27,9 +27,9 @@ CHECKS: dict[str, Check] = {
     "deploy/k8s": kubernetes.faults,
     "deploy/prometheus": prometheus.faults,
     "deploy/grafana": grafana.faults,
-    "docs/settings.md": settings_table.faults,
-    "docs/planning.md": network_table.faults,
-    "docs/staff-guide.md": staff_guide.faults,
+    "docs/operate/install/settings.md": settings_table.faults,
+    "docs/operate/install/planning.md": network_table.faults,
+    "docs/staff/README.md": staff_guide.faults,
     "departments/api.py": department_operations.faults,
 }
 

@@ -24,7 +24,7 @@ from cli.common.platform import OperatorSettings
 from contracts.topology import SERVICES, Process, processes
 from services.cases.registries.settings import RegistrySettings
 
-PAGE = Path("docs", "settings.md")
+PAGE = Path("docs/operate/install/settings.md")
 COMMAND = f"python -m deploy.check.settings_table {PAGE}"
 BEGIN, END = f"<!-- settings: written by `{COMMAND}` -->", "<!-- end of settings -->"
 

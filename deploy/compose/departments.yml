@@ -1,5 +1,5 @@
 # Lets programs of departments connect to the broker: AMQP over TLS at port 5671 of this machine, with your certificate.
-# How to add it: docs/install.md, "Open the broker to departments".
+# How to add it: docs/operate/install/compose.md, "Open the broker to departments".
 
 services:
   rabbitmq:

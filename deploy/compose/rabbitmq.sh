@@ -11,7 +11,7 @@ newest() { sort -t . -k 1,1n -k 2,2n | tail -n 1; }
 is_older() { [ "$(printf '%s\n' "$1" "$2" | newest)" != "$1" ]; }
 
 refuse() {
-	echo "error: RabbitMQ $series cannot open this volume, and has not changed it. $1 See docs/upgrade.md#rabbitmq" >&2
+	echo "error: RabbitMQ $series cannot open this volume, and has not changed it. $1 See docs/operate/install/upgrade.md#rabbitmq" >&2
 	exit 1
 }
 
@@ -61,7 +61,7 @@ mark_data() {
 require_compatible_data
 [ "$(cat "$marker" 2>/dev/null || true)" = "$series" ] || mark_data
 if is_older "$series" 4.3; then
-	echo "warning: RabbitMQ $series gets no more patches. See docs/upgrade.md#rabbitmq" >&2
+	echo "warning: RabbitMQ $series gets no more patches. See docs/operate/install/upgrade.md#rabbitmq" >&2
 fi
 # files with a higher number are read later, so your own settings win
 memory_settings >"${RABBITMQ_CONFIG_FILES:-/etc/rabbitmq/conf.d}/40-memory.conf"

@@ -1,6 +1,6 @@
 # The Secrets that the base refers to, by name and key, and what each value is. No manifest, on purpose: create them
 # with your own tool (External Secrets, SOPS, kubectl create secret). `make check` holds every reference against it.
-# one account of the broker for each process (docs/broker.md)
+# one account of the broker for each process (docs/operate/install/broker.md)
 onehall-broker-relay-identity:
   uri: amqps://relay-identity:password@host:5671/
   management: https://relay-identity:password@host:15671
@@ -37,7 +37,7 @@ onehall-rpc:
   secret: 32 random bytes in hexadecimal, the same for gateway and services
 onehall-cookie:
   key: 32 random bytes in base64url, encrypts what the gateway and identity store of tokens
-  other: only while `key` changes, the other one of the two (docs/keys.md)
+  other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-registry:
   url: the register of persons, https://host; without this Secret nobody rises by it
   client-id: what it knows us by
@@ -50,10 +50,10 @@ onehall-files: # with a bucket of Alibaba, Huawei or Tencent set ONEHALL_FILES_B
   clamd: the virus scanner, host:3310
 onehall-cases:
   key: 32 random bytes in base64url, seals drafts and the names of files
-  other: only while `key` changes, the other one of the two (docs/keys.md)
+  other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-webhook:
   key: 32 random bytes in base64url, seals the secrets that sign webhooks
-  other: only while `key` changes, the other one of the two (docs/keys.md)
+  other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-web-client:
   secret: the secret of the client `web`, the gateway's own
 onehall-hall-client: # only where clerks work at `/hall/`

@@ -58,4 +58,4 @@ apply "the relays" app.kubernetes.io/component=relay
 await -l app.kubernetes.io/component=relay
 step "everything else, the gateway last" kubectl apply -k "$overlay"
 await -l app.kubernetes.io/component=gateway
-echo "Done. Watch the alerts for half an hour (docs/runbook.md)."
+echo "Done. Watch the alerts for half an hour (docs/operate/run/runbook.md)."

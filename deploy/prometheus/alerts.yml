@@ -1,5 +1,5 @@
 # The alerts. `severity: page` means that citizens or departments notice the fault now. `ticket` means that they will
-# notice it later, or that it may cause such a fault. Every `runbook` is a heading of docs/runbook.md. `make check`
+# notice it later, or that it may cause such a fault. Every `runbook` is a heading of docs/operate/run/runbook.md. `make check`
 # checks that these headings and the metrics exist. tests/contract/test_alerts.py shows that each alert fires, and that
 # none fires in an ordinary night.
 #
@@ -79,7 +79,7 @@ groups:
             {{ $labels.act }} ({{ $labels.channel }}). In the last five minutes:
             {{ with printf "onehall:acts_bad{act=%q,channel=%q,over=%q}" $labels.act $labels.channel "5m" | query
             }}{{ . | first | value | humanizePercentage }}{{ else }}nobody has tried{{ end }}
-          runbook: docs/runbook.md#actsfailing
+          runbook: docs/operate/run/runbook.md#actsfailing
 
       # One refusal is enough for an alert. A code is tried several times while it is valid, so it may be refused
       # several times
@@ -91,7 +91,7 @@ groups:
         labels: { severity: page, process: sender-notify }
         annotations:
           summary: "No provider accepts the text of one-time codes, so people who need a text message cannot sign in"
-          runbook: docs/runbook.md#codesrefused
+          runbook: docs/operate/run/runbook.md#codesrefused
 
       # `notify` measures this, too, so that the value is known while `sender-notify` is gone
       - alert: MailPending
@@ -100,7 +100,7 @@ groups:
         labels: { severity: page, process: sender-notify }
         annotations:
           summary: "A message has been waiting to be sent for {{ $value | humanizeDuration }}"
-          runbook: docs/runbook.md#mailpending
+          runbook: docs/operate/run/runbook.md#mailpending
 
   # This alert always fires, and Alertmanager passes it on every few minutes (`heartbeat`). When it stops, nobody is told
   # of anything any more
@@ -111,7 +111,7 @@ groups:
         labels: { severity: none }
         annotations:
           summary: "Alerts reach you"
-          runbook: docs/runbook.md#alertingworks
+          runbook: docs/operate/run/runbook.md#alertingworks
 
   - name: processes
     rules:
@@ -122,7 +122,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No replica of {{ $labels.process }} answers"
-          runbook: docs/runbook.md#processmissing
+          runbook: docs/operate/run/runbook.md#processmissing
 
       # Reading still works, so no other alert fires while few people file. A single replica may only have lost its
       # connection
@@ -132,7 +132,7 @@ groups:
         labels: { severity: page, process: "{{ $labels.service }}", source: "{{ $labels.service }}" }
         annotations:
           summary: "The database of {{ $labels.service }} accepts no changes"
-          runbook: docs/runbook.md#databasenotwritable
+          runbook: docs/operate/run/runbook.md#databasenotwritable
 
       # One replica does not answer, but others do
       - alert: ProcessDown
@@ -141,7 +141,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "The replica of {{ $labels.process }} at {{ $labels.instance }} does not answer"
-          runbook: docs/runbook.md#processdown
+          runbook: docs/operate/run/runbook.md#processdown
 
       - alert: EntrypointsFailing
         expr: >
@@ -152,7 +152,7 @@ groups:
         annotations:
           summary: >-
             {{ $value | humanizePercentage }} of the calls of {{ $labels.service }}.{{ $labels.entrypoint }} fail
-          runbook: docs/runbook.md#entrypointsfailing
+          runbook: docs/operate/run/runbook.md#entrypointsfailing
 
       # Pages and the API still work, over HTTP. Events wait in their outboxes
       - alert: BrokerUnreachable
@@ -161,7 +161,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "The gateway cannot reach the broker: pages work, but messages and events wait"
-          runbook: docs/runbook.md#brokerunreachable
+          runbook: docs/operate/run/runbook.md#brokerunreachable
 
       # The broker takes nothing then, so events and messages wait
       - alert: BrokerAlarm
@@ -170,7 +170,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "The broker has too little {{ $labels.resource }} and accepts no messages"
-          runbook: docs/runbook.md#brokeralarm
+          runbook: docs/operate/run/runbook.md#brokeralarm
 
       # With Compose this is the disk with all data, on Kubernetes that of a node
       - alert: DiskFilling
@@ -179,7 +179,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Only {{ $value | humanizePercentage }} of a disk is free; when it is full, nothing can be saved"
-          runbook: docs/runbook.md#diskfilling
+          runbook: docs/operate/run/runbook.md#diskfilling
 
       - alert: CertificateEnds
         expr: min by (name) (onehall:known{metric="onehall_certificate_ends_timestamp"}) - time() < 14 * 86400
@@ -187,7 +187,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "In {{ $value | humanizeDuration }}, nobody can connect to {{ $labels.name }}: its certificate ends"
-          runbook: docs/runbook.md#certificateends
+          runbook: docs/operate/run/runbook.md#certificateends
 
       # People who mistype reach a limit now and then. So many at once mean an attack
       - alert: LimitsReached
@@ -197,7 +197,7 @@ groups:
         annotations:
           summary: >-
             The limit {{ $labels.rule }} refuses {{ $value | humanize }} attempts a minute, so somebody may be guessing
-          runbook: docs/runbook.md#limitsreached
+          runbook: docs/operate/run/runbook.md#limitsreached
 
   - name: staff
     rules:
@@ -209,7 +209,7 @@ groups:
         annotations:
           summary: >-
             {{ $value | humanize }} entries of the access log are not sealed, so a change to them would not be noticed
-          runbook: docs/runbook.md#accesslogunsealed
+          runbook: docs/operate/run/runbook.md#accesslogunsealed
 
       - alert: AccessLogSealFailed
         expr: max(onehall:known{metric="onehall_access_log_seal_failed"}) > 0
@@ -217,14 +217,14 @@ groups:
         labels: { severity: page, process: identity }
         annotations:
           summary: "New entries of the access log cannot be sealed, because the last seal is missing or does not open"
-          runbook: docs/runbook.md#accesslogsealfailed
+          runbook: docs/operate/run/runbook.md#accesslogsealfailed
 
       - alert: AccessLogBroken
         expr: max(onehall:known{metric="onehall_access_log_broken"}) > 0
         labels: { severity: page, process: identity }
         annotations:
           summary: "An entry of the access log was altered, moved or removed"
-          runbook: docs/runbook.md#accesslogbroken
+          runbook: docs/operate/run/runbook.md#accesslogbroken
 
       - alert: AccessLogPruneFailed
         expr: max(onehall:known{metric="onehall_access_log_prune_failed"}) > 0
@@ -232,7 +232,7 @@ groups:
         labels: { severity: ticket, process: identity }
         annotations:
           summary: "Old entries of the access log cannot be removed, because the log may have been altered"
-          runbook: docs/runbook.md#accesslogprunefailed
+          runbook: docs/operate/run/runbook.md#accesslogprunefailed
 
       - alert: LookReportsLate
         expr: max(onehall:known{metric="onehall_look_reports_late"}) > 0
@@ -241,7 +241,7 @@ groups:
         annotations:
           summary: >-
             No auditor has answered citizens' reports about their access log within the promised time ({{ $value }})
-          runbook: docs/runbook.md#lookreportslate
+          runbook: docs/operate/run/runbook.md#lookreportslate
 
       - alert: EscalationToNobody
         expr: >
@@ -250,14 +250,14 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Cases are overdue, and there is nobody to tell, neither in their department nor among the operators"
-          runbook: docs/runbook.md#escalationtonobody
+          runbook: docs/operate/run/runbook.md#escalationtonobody
 
       - alert: LettersLate
         expr: max(onehall:known{metric="onehall_letters_late"}) > 0
         labels: { severity: ticket, process: notify }
         annotations:
           summary: "Letters have been waiting to be posted for some working days ({{ $value }})"
-          runbook: docs/runbook.md#letterslate
+          runbook: docs/operate/run/runbook.md#letterslate
 
   - name: events
     rules:
@@ -269,7 +269,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No relay publishes the events of {{ $labels.source }}, so they wait"
-          runbook: docs/runbook.md#norelayleader
+          runbook: docs/operate/run/runbook.md#norelayleader
 
       # The service measures this, too, so that the value is known while the relay is gone
       - alert: OutboxTooOld
@@ -279,7 +279,7 @@ groups:
         annotations:
           summary: >-
             An event of {{ $labels.source }} has been waiting to be published for {{ $value | humanizeDuration }}
-          runbook: docs/runbook.md#outboxtooold
+          runbook: docs/operate/run/runbook.md#outboxtooold
 
       # The queues of departments count, too
       - alert: DeadLettersWaiting
@@ -290,7 +290,7 @@ groups:
           summary: >-
             Events that could not be handled wait in {{ $labels.queue }}.dead for somebody to look at them
             ({{ $value }})
-          runbook: docs/runbook.md#deadletterswaiting
+          runbook: docs/operate/run/runbook.md#deadletterswaiting
 
       - alert: SubscriberLagging
         expr: max by (queue) (onehall:known{metric="onehall_queue_oldest_seconds"}) > 900
@@ -298,7 +298,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "The oldest event in the queue {{ $labels.queue }} is {{ $value | humanizeDuration }} old"
-          runbook: docs/runbook.md#subscriberlagging
+          runbook: docs/operate/run/runbook.md#subscriberlagging
 
       - alert: QueueRestored
         expr: >
@@ -307,7 +307,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "The queue {{ $labels.queue }} or a part of it was lost and restored, and its events are sent again"
-          runbook: docs/runbook.md#queuerestored
+          runbook: docs/operate/run/runbook.md#queuerestored
 
       - alert: QueuesUnwatched
         expr: >
@@ -317,7 +317,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Nobody checks the queues for events of {{ $labels.source }}, so a lost queue would not be noticed"
-          runbook: docs/runbook.md#queuesunwatched
+          runbook: docs/operate/run/runbook.md#queuesunwatched
 
       # A finished replay no longer counts as open. So the number of remaining events grows only because of new replays
       - alert: ReplayStuck
@@ -329,7 +329,7 @@ groups:
         labels: { severity: ticket, process: "relay-{{ $labels.source }}" }
         annotations:
           summary: "A replay of the events of {{ $labels.source }} makes no progress"
-          runbook: docs/runbook.md#replaystuck
+          runbook: docs/operate/run/runbook.md#replaystuck
 
       - alert: EventsParked
         expr: max by (service) (onehall:known{metric="onehall_inbox_parked"}) > 0
@@ -337,7 +337,7 @@ groups:
         labels: { severity: ticket, process: "{{ $labels.service }}" }
         annotations:
           summary: "Events wait in {{ $labels.service }}, because an earlier event has not arrived ({{ $value }})"
-          runbook: docs/runbook.md#eventsparked
+          runbook: docs/operate/run/runbook.md#eventsparked
 
       # Every replica looks for such subscribers, and one is enough
       - alert: SubscribersUnwatched
@@ -348,7 +348,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Subscribers can stay connected to the broker after their access has expired or was disabled"
-          runbook: docs/runbook.md#subscribersunwatched
+          runbook: docs/operate/run/runbook.md#subscribersunwatched
 
       - alert: ScheduledEventsLate
         expr: max by (service, name) (onehall:known{metric="onehall_schedule_oldest_seconds"}) > 900
@@ -357,7 +357,7 @@ groups:
         annotations:
           summary: >-
             The scheduled event {{ $labels.name }} of {{ $labels.service }} is {{ $value | humanizeDuration }} late
-          runbook: docs/runbook.md#scheduledeventslate
+          runbook: docs/operate/run/runbook.md#scheduledeventslate
 
       - alert: ScheduledEventsFailing
         expr: max by (service, name) (onehall:known{metric="onehall_schedule_failing"}) > 0
@@ -365,7 +365,7 @@ groups:
         labels: { severity: ticket, process: "{{ $labels.service }}" }
         annotations:
           summary: "Scheduled events {{ $labels.name }} of {{ $labels.service }} fail at each attempt ({{ $value }})"
-          runbook: docs/runbook.md#scheduledeventsfailing
+          runbook: docs/operate/run/runbook.md#scheduledeventsfailing
 
       # The next year's days off are announced in autumn
       - alert: CalendarEnds
@@ -373,7 +373,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Working days are known for {{ $value }} more days only, so later time limits may be wrong"
-          runbook: docs/runbook.md#calendarends
+          runbook: docs/operate/run/runbook.md#calendarends
 
   - name: outside
     rules:
@@ -387,14 +387,14 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "In the last hour, messages by {{ $labels.channel }} were given up after their last attempt"
-          runbook: docs/runbook.md#deliveriesgivenup
+          runbook: docs/operate/run/runbook.md#deliveriesgivenup
 
       - alert: TextRefused
         expr: max by (provider, text, about) (onehall:known{metric="onehall_texts_refused"}) > 0
         labels: { severity: ticket, process: sender-notify }
         annotations:
           summary: "{{ $labels.provider }} refuses to send the text {{ $labels.text }} ({{ $labels.about }})"
-          runbook: docs/runbook.md#textrefused
+          runbook: docs/operate/run/runbook.md#textrefused
 
       # Until the notice arrives, the session at the client lasts as long as the client allows
       - alert: LogoutNoticesLate
@@ -403,7 +403,7 @@ groups:
         labels: { severity: ticket, process: logout-identity }
         annotations:
           summary: "For {{ $value | humanizeDuration }}, a client could not be told that a session has ended"
-          runbook: docs/runbook.md#logoutnoticeslate
+          runbook: docs/operate/run/runbook.md#logoutnoticeslate
 
       - alert: LogoutNoticesGivenUp
         expr: >
@@ -414,7 +414,7 @@ groups:
         annotations:
           summary: >-
             Clients will not be told that sessions have ended ({{ $labels.outcome }}, {{ printf "%.0f" $value }} times)
-          runbook: docs/runbook.md#logoutnoticesgivenup
+          runbook: docs/operate/run/runbook.md#logoutnoticesgivenup
 
       # When the time for a question is over, the citizen may upload the document, so nobody waits for ever
       - alert: RegistryQuestionsLate
@@ -423,7 +423,7 @@ groups:
         labels: { severity: ticket, process: registries-cases }
         annotations:
           summary: "For {{ $value | humanizeDuration }}, a register has not answered a request for evidence"
-          runbook: docs/runbook.md#registryquestionslate
+          runbook: docs/operate/run/runbook.md#registryquestionslate
 
       # The seal service is away or refuses. People have the document without its seal in the meantime
       - alert: SealsLate
@@ -432,7 +432,7 @@ groups:
         labels: { severity: ticket, process: seals-cases }
         annotations:
           summary: "For {{ $value | humanizeDuration }}, a result has been without its electronic seal, or a seal could not be withdrawn"
-          runbook: docs/runbook.md#sealslate
+          runbook: docs/operate/run/runbook.md#sealslate
 
       # People can still sign in with their password. Somebody who tries a wrong code does not count
       - alert: UpstreamFails
@@ -442,7 +442,7 @@ groups:
         labels: { severity: ticket, process: logout-identity }
         annotations:
           summary: "Nobody can sign in with {{ $labels.upstream }}: {{ $labels.outcome }}"
-          runbook: docs/runbook.md#upstreamfails
+          runbook: docs/operate/run/runbook.md#upstreamfails
 
       # Whoever leaves an office keeps their roles here until its list is read again. A list is read every four minutes
       - alert: OfficeNotFollowed
@@ -452,7 +452,7 @@ groups:
         labels: { severity: ticket, process: logout-identity }
         annotations:
           summary: "Nobody knows who has left the office of {{ $labels.upstream }}: {{ $labels.outcome }}"
-          runbook: docs/runbook.md#officenotfollowed
+          runbook: docs/operate/run/runbook.md#officenotfollowed
 
   - name: webhooks
     rules:
@@ -464,7 +464,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No process sends the events of {{ $labels.source }} to webhooks, so they wait"
-          runbook: docs/runbook.md#nowebhookleader
+          runbook: docs/operate/run/runbook.md#nowebhookleader
 
       # None of the endpoints that we call accepts anything. Our own way to the internet is probably at fault, and not
       # all of them
@@ -477,7 +477,7 @@ groups:
         labels: { severity: page, process: webhooks-cases }
         annotations:
           summary: "{{ $value }} events wait for webhooks, and no webhook has accepted one in the last ten minutes"
-          runbook: docs/runbook.md#webhooksnotdelivered
+          runbook: docs/operate/run/runbook.md#webhooksnotdelivered
 
       # A single endpoint fails. Its owner has to mend it, and somebody should tell them
       - alert: WebhookLate
@@ -486,4 +486,4 @@ groups:
         labels: { severity: ticket, process: webhooks-cases }
         annotations:
           summary: "The webhook of {{ $labels.queue }} has not accepted an event for {{ $value | humanizeDuration }}"
-          runbook: docs/runbook.md#webhooklate
+          runbook: docs/operate/run/runbook.md#webhooklate

@@ -1,5 +1,5 @@
 # For docker compose. On Kubernetes the same alerts.yml goes into your Prometheus, which finds the pods by their
-# annotations; keep the job name and the label `process` (docs/monitoring.md).
+# annotations; keep the job name and the label `process` (docs/operate/run/monitoring.md).
 global:
   scrape_interval: 10s
   evaluation_interval: 10s

@@ -22,7 +22,7 @@ class SealerSettings(SealSettings, FileSettings):
         default=None,
         description=(
             "a Python file of yours that is an adapter for the seal service, if it does not have [our "
-            "interface](results.md#connect-the-seal-service)"
+            "interface](docs/integrate/api/results.md#connect-the-seal-service)"
         ),
     )
 

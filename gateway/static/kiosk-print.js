@@ -1,5 +1,5 @@
 // Prints as soon as the pictures are loaded. A kiosk's browser is started in a way that prints without asking
-// (docs/kiosks.md).
+// (docs/operate/install/kiosks.md).
 "use strict";
 
 window.addEventListener("load", async () => {

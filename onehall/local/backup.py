@@ -196,7 +196,7 @@ def _require_own_databases(platform: Platform) -> None:
     if not platform.has_own_databases:
         raise Failure(
             "ONEHALL_<SERVICE>_DATABASE_URL names your own servers, which this command cannot copy at one moment: "
-            "back them up with their own tools (docs/backup.md)"
+            "back them up with their own tools (docs/operate/run/backup.md)"
         )
 
 

@@ -75,7 +75,7 @@ def for_departments(platform: Platform) -> str:
         lines.insert(0, advice.format(file=platform.state.environment))
     told = "".join(f"  {line}\n" for line in lines)
     use = say(
-        "To see what a department's program gets (docs/departments.md, for JavaScript docs/departments-javascript.md),"
+        "To see what a department's program gets (docs/integrate/events-python.md, for JavaScript docs/integrate/events-javascript.md),"
         " paste these lines:"
     )
     return f"{use}\n{told}"
@@ -86,7 +86,7 @@ def for_case_systems() -> str:
     `for_departments` gives."""
     python = shlex.quote(os.path.relpath(sys.executable))
     command = f"ONEHALL_CLIENT_ID={CASE_SYSTEM} {python} -m departments.sample run"
-    use = say("With the same settings you can work on cases in a system of your own (docs/case-system.md):")
+    use = say("With the same settings you can work on cases in a system of your own (docs/integrate/case-system.md):")
     return f"{use}\n  {command}\n"
 
 

@@ -22,7 +22,7 @@ class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, Fro
         default=None,
         description=(
             "a second key, only while `ONEHALL_CASES_KEY` is rotated. It can decrypt what it has encrypted before, but"
-            " encrypts nothing new ([how](keys.md#rotate-a-key))"
+            " encrypts nothing new ([how](docs/operate/run/keys.md#rotate-a-key))"
         ),
     )
     webhook_key: SealingKey
@@ -30,7 +30,7 @@ class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, Fro
     fairness_figures: bool = Field(
         default=True,
         description=(
-            "whether the statistics show [who fares worse](finding-cases.md#who-fares-worse): people of which age, and"
+            "whether the statistics show [who fares worse](docs/integrate/api/finding-cases.md#who-fares-worse): people of which age, and"
             " with which identity document. `false` deletes these sums"
         ),
     )

@@ -6,7 +6,7 @@ messages goes on receiving them after its token has expired.
 
 The platform cannot see when a program renews its token. But it can see the program's consumers, and the broker accepts
 a new consumer only with a valid token. So programs start a new consumer with each new token, and a connection is closed
-if its newest consumer is older than a token can be (docs/reasons/events.md).
+if its newest consumer is older than a token can be (docs/develop/reasons/events.md).
 """
 
 from __future__ import annotations

@@ -22,7 +22,7 @@ class IdentitySettings(RpcSettings, ManagingSettings):
         default=None,
         description=(
             "a second key, only while `ONEHALL_COOKIE_KEY` is rotated. It can decrypt what it has encrypted before, "
-            "but encrypts nothing new ([how](keys.md#rotate-a-key)). Without it, forms that were opened before the "
+            "but encrypts nothing new ([how](docs/operate/run/keys.md#rotate-a-key)). Without it, forms that were opened before the "
             "rotation are refused"
         ),
     )
@@ -31,7 +31,7 @@ class IdentitySettings(RpcSettings, ManagingSettings):
         pattern=r"^https?://[^/]+$",
         description=(
             "the URL of the population register (`https://host`). Without it, people can confirm their identity only "
-            "at a counter ([levels of assurance](accounts.md#levels-of-assurance))"
+            "at a counter ([levels of assurance](docs/operate/run/accounts.md#levels-of-assurance))"
         ),
     )
     registry_client_id: str = Field(default="onehall", description="our client id at the population register")
@@ -43,7 +43,7 @@ class IdentitySettings(RpcSettings, ManagingSettings):
         ge=1,
         le=720,
         description=(
-            "how long a [recovery](reasons/identity.md#recovery) waits if one proof is missing. Until then the "
+            "how long a [recovery](docs/develop/reasons/identity.md#recovery) waits if one proof is missing. Until then the "
             "account's owner can stop it"
         ),
     )

@@ -14,7 +14,7 @@ class PostSettings(ProcessSettings):
         pattern=r"^$|^wechat$|^weibo$|^wechat,weibo$",
         description=(
             "the other sites where departments may post their bulletins: `wechat`, `weibo` or `wechat,weibo` "
-            "([bulletins](wechat.md#post-bulletins)). The department chooses for each bulletin. Without it, bulletins "
+            "([bulletins](docs/operate/connect/wechat.md#post-bulletins)). The department chooses for each bulletin. Without it, bulletins "
             "are posted nowhere else"
         ),
     )

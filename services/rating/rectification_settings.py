@@ -15,7 +15,9 @@ _WORDS = (
 
 
 def _days(default: int, description: str) -> Any:
-    return Field(default=default, ge=1, le=365, description=f"{description} ([ratings.md](ratings.md#rectifications))")
+    return Field(
+        default=default, ge=1, le=365, description=f"{description} ([ratings.md](docs/staff/ratings.md#rectifications))"
+    )
 
 
 class RectificationSettings(LimitSettings):

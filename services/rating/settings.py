@@ -44,7 +44,7 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
         default="",
         description=(
             "regions that count a closed case as fairly satisfied if nobody has rated it within this many days: "
-            "`511602=7,510100=10`. Such cases are [counted separately](figures.md)"
+            "`511602=7,510100=10`. Such cases are [counted separately](docs/integrate/api/statistics.md)"
         ),
     )
     figures_smallest_count: int = Field(
@@ -53,7 +53,7 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
         le=100,
         description=(
             "the smallest count that the public statistics show. Smaller counts are hidden, larger ones are rounded to"
-            " a multiple of it, so that nobody can be recognised. An [anonymous rating](ratings.md#anonymous-ratings) "
+            " a multiple of it, so that nobody can be recognised. An [anonymous rating](docs/staff/ratings.md#anonymous-ratings) "
             "is shown only if at least this many people could have given it. 1 shows all counts exactly"
         ),
     )

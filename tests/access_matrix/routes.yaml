@@ -67,7 +67,7 @@ objects:
 told:
   whom-to-ask:
     who: other-officer officer-elsewhere
-    because: Officers know that cases exist, and are told whom to ask (docs/reasons/cases.md).
+    because: Officers know that cases exist, and are told whom to ask (docs/develop/reasons/cases.md).
   handed-on:
     who: other-officer officer-elsewhere
     because: A message may have been handed on, so staff of other offices are told that it is not theirs.

@@ -67,7 +67,7 @@ def let_queues_be_written(platform: Platform) -> None:
     """Before the only broker is killed: it knows all its queues afterwards.
 
     RabbitMQ writes the name of the quorum queue that was declared last with the next one, or seconds later
-    (docs/runbook.md, QueueRestored).
+    (docs/operate/run/runbook.md, QueueRestored).
     """
     with closing(pika.BlockingConnection(pika.URLParameters(platform.environment["AMQP_URI"]))) as connection:
         channel = connection.channel()

@@ -25,7 +25,7 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
-BACK = re.search(r"```yaml\n(services:.*?)```", (ROOT / "docs" / "upgrade.md").read_text(), re.DOTALL)[1]
+BACK = re.search(r"```yaml\n(services:.*?)```", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.DOTALL)[1]
 """The file `back.yml` in the guide."""
 NEED_BACK = RELEASED[:3]
 """The releases whose migration fails on a newer schema."""

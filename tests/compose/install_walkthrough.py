@@ -1,4 +1,4 @@
-"""An operator's first hour with Docker Compose, as docs/install.md tells it.
+"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md tells it.
 
 Runs inside `containers.in_a_machine`.
 """
@@ -117,8 +117,8 @@ class FirstHour:
         return found and found[1]
 
     def change_a_key(self) -> None:
-        """Change a key in the four steps of docs/keys.md, and check after each step that data that was encrypted with
-        the old key can still be read."""
+        """Change a key in the four steps of docs/operate/run/keys.md, and check after each step that data that was
+        encrypted with the old key can still be read."""
         draft = f"/drafts/{uuid.uuid4()}"
         _post(self.citizen, draft, item=ITEM, full_name="用旧密钥保存")
         old, new = self.variables["ONEHALL_CASES_KEY"], new_key()

@@ -325,7 +325,7 @@ def test_composes_broker_checks_tokens_as_the_local_one_does() -> None:
     assert (folder / "advanced.config").read_text().endswith(local)
     for limit in (broker.CHANNELS, broker.MESSAGE, broker.PATIENCE):
         assert limit in (folder / "onehall.conf").read_text().splitlines()
-        assert f"    {limit}\n" in (ROOT / "docs" / "broker.md").read_text()
+        assert f"    {limit}\n" in (ROOT / "docs/operate/install/broker.md").read_text()
     # our list replaces that of the image, so it must name the plugin for metrics, too
     assert (folder / "enabled_plugins").read_text() == f"[{','.join((*broker.PLUGINS, 'rabbitmq_prometheus'))}].\n"
 
@@ -385,7 +385,7 @@ def test_a_publisher_has_a_relay_everywhere() -> None:
         ("deploy/prometheus/alerts.yml", 'outcome="failed"', 'result="failed"', "has no label result"),
         ("deploy/prometheus/alerts.yml", "for: 10m", "for: ten minutes", "ten minutes"),
         (
-            "docs/runbook.md",
+            "docs/operate/run/runbook.md",
             "### DeadLetters",
             "### Letters",
             "#deadletterswaiting is not a heading",
@@ -399,7 +399,7 @@ def test_check_finds(file: str, right: str, wrong: str, fault: str, copy: Path) 
     subjects = {
         ".env.example": "docker-compose.yml",
         "deploy/compose/departments.yml": "docker-compose.yml",
-        "docs/runbook.md": "deploy/prometheus",
+        "docs/operate/run/runbook.md": "deploy/prometheus",
     }
     faults_of = next(check for name, check in deployment.CHECKS.items() if subjects.get(file, file).startswith(name))
 

@@ -1,4 +1,4 @@
-"""What the manual tells programs and seal adapters to import exists (docs/compatibility.md)."""
+"""What the manual tells programs and seal adapters to import exists (docs/integrate/compatibility.md)."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from pathlib import Path
 
 from tests.support.repository import ROOT
 
-PAGE = ROOT / "docs" / "compatibility.md"
+PAGE = ROOT / "docs/integrate/compatibility.md"
 PUBLIC = ("onehall", "departments", "contracts")
 INTERNAL = ("chassis", "cli", "gateway", "services")
 

@@ -49,7 +49,7 @@ def test_its_source_distribution_builds_a_wheel(tmp_path):
 
 def test_the_guides_program_asks_the_api_and_has_right_types(environment, platform, people, tmp_path):
     number = people.file().json()["number"]
-    guide = (ROOT / "docs" / "departments.md").read_text()
+    guide = (ROOT / "docs/integrate/events-python.md").read_text()
     sample = re.findall(r"```python\n(.*?)```", guide.partition("## Ask the API")[2], re.DOTALL)[0]
     program = tmp_path / "program.py"
     program.write_text(sample.replace("https://hall.example", platform.environment["ONEHALL_BASE_URL"]))

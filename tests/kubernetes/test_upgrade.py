@@ -21,8 +21,8 @@ from tests.kubernetes.cluster import cluster, programs
 # the first test also downloads Kubernetes
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
-GUIDE = (ROOT / "docs" / "kubernetes.md").read_text()
-WAY_BACK = re.findall(r"^kubectl .*", (ROOT / "docs" / "upgrade.md").read_text(), re.MULTILINE)
+GUIDE = (ROOT / "docs/operate/install/kubernetes.md").read_text()
+WAY_BACK = re.findall(r"^kubectl .*", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.MULTILINE)
 FORMER, NEW = "a" * 64, "b" * 64
 """The digests of two images."""
 LONGEST = 600
@@ -78,7 +78,7 @@ def test_a_released_platform_is_upgraded_by_one_command(commit, kubernetes, tmp_
         run("kubectl", "-n", "onehall", "rollout", "status", "deployment", "--timeout=5m")
         # the second time, all steps are done again, which does no harm
         for _ in range(2):
-            assert run("sh", "deploy/k8s/upgrade.sh", new).rstrip().endswith("(docs/runbook.md).")
+            assert run("sh", "deploy/k8s/upgrade.sh", new).rstrip().endswith("(docs/operate/run/runbook.md).")
         deployed = json.loads(run("kubectl", "-n", "onehall", "get", "deployments", "-o", "json"))["items"]
         templates = {each["metadata"]["name"]: each["spec"]["template"]["spec"] for each in deployed}
         assert {each["containers"][0]["image"].rpartition(":")[2] for each in templates.values()} == {NEW}

@@ -1,5 +1,5 @@
 # Brings every database to the newest schema, one at a time under an advisory lock. Done before the processes
-# roll; a Job cannot be changed, so an upgrade deletes it first (docs/upgrade.md). It has no deadline: an index of a
+# roll; a Job cannot be changed, so an upgrade deletes it first (docs/operate/install/upgrade.md). It has no deadline: an index of a
 # large table takes hours, and one that is half built begins again.
 apiVersion: batch/v1
 kind: Job

@@ -1,4 +1,4 @@
-# Asks the seal service to seal results. An overlay with such a service sets two replicas (docs/results.md).
+# Asks the seal service to seal results. An overlay with such a service sets two replicas (docs/integrate/api/results.md).
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A beginning for an overlay of your own: copy this folder, and put in your image and your addresses (docs/kubernetes.md).
+# A beginning for an overlay of your own: copy this folder, and put in your image and your addresses (docs/operate/install/kubernetes.md).
 # The base lets processes reach the ports below at any address, because it cannot know yours.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

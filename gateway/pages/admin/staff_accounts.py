@@ -1,5 +1,5 @@
 """The pages on which operators manage staff. They do the same as `onehall user`, and need a recent sign-in
-(docs/staff.md).
+(docs/operate/run/staff-accounts.md).
 
 Addresses contain the subject of an account and not its user name, since addresses are logged.
 """

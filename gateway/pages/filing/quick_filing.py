@@ -1,8 +1,8 @@
 """The short way to file. The applicant types only what registers need to find the documents, checks the registers'
 answers, and files.
 
-An item offers this if it has `confirmation` (docs/service-items.md). The result is a draft like any other. People who
-lack the number that registers need, or who have much to change, continue with the draft's questions.
+An item offers this if it has `confirmation` (docs/editors/service-items.md). The result is a draft like any other.
+People who lack the number that registers need, or who have much to change, continue with the draft's questions.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-# What one version of a service item looks like (docs/service-items.md explains it). `form` is a schema of its own and is
+# What one version of a service item looks like (docs/editors/service-items.md explains it). `form` is a schema of its own and is
 # checked as one. That every text is said in every language is checked besides: which ones are needed depends on `online`.
 $schema: https://json-schema.org/draft/2020-12/schema
 type: object
@@ -148,7 +148,7 @@ properties:
         department: {$ref: "#/$defs/code"}
         # at most so many, in the item's unit; the time of an applicant's step does not count
         days: {type: integer, minimum: 0, maximum: 3660}
-        # of what its place in the procedure allows, only these (docs/cases.md)
+        # of what its place in the procedure allows, only these (docs/integrate/api/cases.md)
         actions:
           type: array
           uniqueItems: true
@@ -376,7 +376,7 @@ properties:
         title: {$ref: "#/$defs/languages"}
         fields: {type: array, minItems: 1, items: {type: string}}
   example: {type: object}
-  # of a joint item (docs/joint-cases.md): one form files each of these items
+  # of a joint item (docs/integrate/api/joint-cases.md): one form files each of these items
   parts:
     type: array
     minItems: 2
@@ -464,7 +464,7 @@ $defs:
       x-public: {type: boolean}
       # the document that proves the answer: officers see both side by side
       x-shown-by: {type: string}
-      # which fact about the applicant is asked here: what is known of it is filled in (docs/service-items.md)
+      # which fact about the applicant is asked here: what is known of it is filled in (docs/editors/service-items.md)
       x-known:
         enum:
           - name

@@ -16,7 +16,7 @@ class RegistrySettings(ProcessSettings):
         default=SecretStr(""),
         description=(
             "the client secret for each register of evidence: `hospital=secret,households=secret` "
-            "([registries.md](registries.md))"
+            "([registries.md](docs/operate/connect/registries.md))"
         ),
     )
 

@@ -1,5 +1,5 @@
 """The rules for recovering an account: which proofs are enough, and how long the owner has to stop it
-(docs/reasons/identity.md)."""
+(docs/develop/reasons/identity.md)."""
 
 from __future__ import annotations
 

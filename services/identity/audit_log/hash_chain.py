@@ -47,7 +47,7 @@ def seal_new_entries(database: Database, seal: Seal) -> int:
                 break
     except EndNotSealed as error:
         metrics.access_log_seal_failed.set(1)
-        log.error("new entries of the access log cannot be sealed: %s; see docs/access-log.md", error)  # noqa: TRY400
+        log.error("new entries of the access log cannot be sealed: %s; see docs/operate/run/access-log.md", error)  # noqa: TRY400
         return count
     metrics.access_log_seal_failed.set(0)
     return count

@@ -44,7 +44,7 @@ def check_daily(database: Database, seal: Seal, now: datetime) -> Report | None:
             return None
     report = verify(database, seal)
     if report.fault is not None:
-        log.error("the access log is broken: %s; see docs/access-log.md", report.fault)
+        log.error("the access log is broken: %s; see docs/operate/run/access-log.md", report.fault)
     with database.transaction() as session:
         note_check(session, report, now)
     metrics.access_log_broken.set(0 if report.fault is None else 1)

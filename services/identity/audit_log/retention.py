@@ -45,7 +45,7 @@ def prune(database: Database, seal: Seal, years: int, now: datetime) -> int:
             metrics.access_log_pruned.inc(done)
     except (ChainBroken, CutNotSealed, EndNotSealed) as error:
         metrics.access_log_prune_failed.set(1)
-        log.error("old entries of the access log cannot be removed: %s; see docs/access-log.md", error)  # noqa: TRY400
+        log.error("old entries of the access log cannot be removed: %s; see docs/operate/run/access-log.md", error)  # noqa: TRY400
         return count
     metrics.access_log_prune_failed.set(0)
     return count

@@ -3,7 +3,7 @@ each sign-in is valid at any time.
 
 The client may not receive the answer with the next token. So for some minutes (`REFRESH_GRACE`), a used token still
 gives the same next token, unless that one was already used. If it was, two programs have the tokens, and one of them
-must have stolen them (docs/reasons/identity.md).
+must have stolen them (docs/develop/reasons/identity.md).
 """
 
 from __future__ import annotations

@@ -2,7 +2,8 @@
 transaction.
 
 The caller (`tx.actor`) is an operator with an account, or somebody at the command line, who is known by the login name
-there. The access log is used, because its hashes show that nobody has removed an entry (docs/reasons/personal-data.md).
+there. The access log is used, because its hashes show that nobody has removed an entry
+(docs/develop/reasons/personal-data.md).
 """
 
 from __future__ import annotations

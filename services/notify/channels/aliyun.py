@@ -37,7 +37,7 @@ class AliyunSettings(ProcessSettings):
     aliyun_key_id: str = Field(
         default="",
         description=(
-            "the account at Alibaba Cloud SMS ([text messages](text-messages.md)). Set this, its secret, the "
+            "the account at Alibaba Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). Set this, its secret, the "
             "signature and the templates together, or none of them"
         ),
     )

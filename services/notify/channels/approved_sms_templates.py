@@ -39,7 +39,9 @@ def _require_languages(value: str) -> str:
 Templates = Annotated[
     str,
     AfterValidator(_require_languages),
-    Field(description="templates of other texts ([which is which](text-messages.md#tencent-cloud))"),
+    Field(
+        description="templates of other texts ([which is which](docs/operate/connect/text-messages.md#tencent-cloud))"
+    ),
 ]
 """The type of a setting that names a template in each language."""
 

@@ -28,7 +28,7 @@ class SmppSettings(ProcessSettings):
     smpp_host: str = Field(
         default="",
         description=(
-            "the host of your own SMSC ([text messages](text-messages.md)), which must speak SMPP 3.4. Without it, no "
+            "the host of your own SMSC ([text messages](docs/operate/connect/text-messages.md)), which must speak SMPP 3.4. Without it, no "
             "SMSC is used"
         ),
     )

@@ -882,7 +882,7 @@ security:
     object: "If it was you, you do not need to do anything. If it was not you, open the page below and confirm that it was not you (or enter {{ code }} at {{ base_url }}/not-me). After that, nobody can set a new password by email or text message. Only a clerk who has seen your identity card can help you."
     link: "Open the page below within three days (or enter {{ code }} at {{ base_url }}/recover/link). Do not give the link or the code to anybody: our staff never ask for them."
 
-# text messages, where their provider takes any text. Their words are those of the approved templates (docs/operations.md). Variables:
+# text messages, where their provider takes any text. Their words are those of the approved templates (docs/operate/README.md). Variables:
 # code and minutes; subject (what has changed) and link
 sms:
   code: "Your code is {{ code }}, good for {{ minutes }} {{ 'minute' if minutes == 1 else 'minutes' }}. Tell it to nobody."

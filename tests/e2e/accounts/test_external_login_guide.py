@@ -1,4 +1,5 @@
-"""An operator follows docs/upstreams.md with `oidc-provider` in its default settings, and then an officer leaves."""
+"""An operator follows docs/operate/connect/external-logins.md with `oidc-provider` in its default settings, and then an
+officer leaves."""
 
 from __future__ import annotations
 
@@ -38,7 +39,7 @@ from tests.support.servers.processes import SLOW
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_retry]
 
-GUIDE = (ROOT / "docs/upstreams.md").read_text()
+GUIDE = (ROOT / "docs/operate/connect/external-logins.md").read_text()
 NAME, EXAMPLE = "province", "https://login.province.example"
 
 _GIVE_PASSWORD = """

@@ -1,6 +1,6 @@
 """Bad input about cases, over the API as anybody sends it: a clear answer, and nothing half saved.
 
-The rows of docs/bad-input.md.
+The rows of docs/integrate/api/errors.md.
 """
 
 from __future__ import annotations

@@ -25,7 +25,7 @@ from tests.support.servers.processes import SLOW
 from tests.support.servers.third_party_clients import REDIRECT_URI, Person, play
 from tests.variants import long
 
-GUIDE = ROOT / "docs" / "identity.md"
+GUIDE = ROOT / "docs/integrate/sign-in.md"
 
 Play = Callable[..., Any]
 

@@ -31,7 +31,7 @@ def environment(tmp_path_factory: pytest.TempPathFactory) -> Environment:
 
 @pytest.fixture(scope="module")
 def sample() -> str:
-    section = (ROOT / "docs/departments.md").read_text().partition("\n## 3.")[2]
+    section = (ROOT / "docs/integrate/events-python.md").read_text().partition("\n## 3.")[2]
     found = re.search(r"^```python\n(.*?)^```", section, re.DOTALL | re.MULTILINE)
     assert found
     return found[1]

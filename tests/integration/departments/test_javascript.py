@@ -21,7 +21,7 @@ from tests.support.fakes.oauth_provider import Provider
 from tests.support.messaging.department_broker import Proxy, Queue, event, numbers
 from tests.support.servers.processes import SLOW, wait_until
 
-GUIDE = ROOT / "docs" / "departments-javascript.md"
+GUIDE = ROOT / "docs/integrate/events-javascript.md"
 LIBRARY, PROGRAM = re.findall(r"```js\n(.*?)```", GUIDE.read_text(), re.DOTALL)
 MOST_LINES = 70
 

@@ -148,7 +148,7 @@ def test_somebody_reads_one_mail_that_names_the_process_and_what_to_do(alertmana
     assert first.get_body(("html",)) is None
     text = first.get_body(("plain",))
     assert text is not None
-    assert "What to do: docs/runbook.md#processmissing" in text.get_content()
+    assert "What to do: docs/operate/run/runbook.md#processmissing" in text.get_content()
     assert second["Subject"] == "MailPending of sender-notify"
     assert post.told[0]["commonLabels"]["process"] == "relay-cases"
 

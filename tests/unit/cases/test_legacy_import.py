@@ -791,7 +791,7 @@ def test_files_are_found_by_the_number_of_their_case_and_the_name_of_their_docum
 
 
 def test_the_guide_has_every_known_column_and_word_with_a_negation():
-    guide = (ROOT / "docs" / "taking-over.md").read_text()
+    guide = (ROOT / "docs/operate/connect/case-import.md").read_text()
     columns = [name for table in COLUMNS.values() for column, names in table.items() for name in (column, *names)]
     assert [
         each for each in (*columns, *(word for words in NEGATED.values() for word in words)) if each not in guide

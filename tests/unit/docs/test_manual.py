@@ -84,7 +84,7 @@ def test_no_table_was_joined_to_one_line():
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
 def test_the_guide_to_installing_has_the_command_of_each_process(process):
-    assert f"`{' '.join(process.arguments)}`" in (ROOT / "docs" / "install.md").read_text()
+    assert f"`{' '.join(process.arguments)}`" in (ROOT / "docs/operate/install/compose.md").read_text()
 
 
 def test_the_guide_to_a_new_secret_of_calls_names_each_process_that_reads_it():

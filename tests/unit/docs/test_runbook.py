@@ -12,8 +12,8 @@ from cli.__main__ import onehall
 from deploy.check import prometheus
 from tests.support.repository import ROOT
 
-CHINESE = ROOT / "docs" / "zh-Hans" / "runbook.md"
-PARTS = dict(re.findall(r"^### (\w+)\n\n(.+)$", (ROOT / "docs" / "runbook.md").read_text(), re.MULTILINE))
+CHINESE = ROOT / "docs/zh-Hans/operate/run/runbook.md"
+PARTS = dict(re.findall(r"^### (\w+)\n\n(.+)$", (ROOT / "docs/operate/run/runbook.md").read_text(), re.MULTILINE))
 ALERTS = [rule["alert"] for rule in prometheus.rules(ROOT) if "alert" in rule]
 
 

@@ -1,4 +1,4 @@
-"""One word for one thing, in everything that people read: pages, messages and service items (docs/words.md)."""
+"""One word for one thing, in everything that people read: pages, messages and service items (docs/develop/words.md)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import yaml
 from gateway.i18n import CATALOGUES, LANGUAGES
 from tests.support.repository import ROOT, find_files
 
-WORDS = Path("docs/words.md")
+WORDS = Path("docs/develop/words.md")
 ITEMS = [path.relative_to(ROOT) for path in find_files("services/cases/catalogue", "*.yaml")]
 
 LEFT_ALONE = re.compile(

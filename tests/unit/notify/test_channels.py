@@ -17,7 +17,7 @@ from services.notify.directory_client import Contact
 from services.notify.domain import CHANNELS, Channel
 from services.notify.settings import NotifySettings
 
-NOTIFICATIONS = Path("docs/notifications.md")
+NOTIFICATIONS = Path("docs/operate/connect/notifications.md")
 
 every_channel = pytest.mark.parametrize("channel", CHANNELS.values(), ids=CHANNELS)
 

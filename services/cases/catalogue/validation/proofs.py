@@ -1,4 +1,4 @@
-"""Finds senseless proofs and cycles among the proofs that items ask for (docs/reasons/service-items.md).
+"""Finds senseless proofs and cycles among the proofs that items ask for (docs/develop/reasons/service-items.md).
 
 Items and papers are the nodes of a graph. An item needs every required document. For a document, any one of its
 accepted papers is enough. A paper can be obtained if somebody outside the catalogue issues it, or if an item issues it

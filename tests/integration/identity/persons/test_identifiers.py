@@ -100,7 +100,7 @@ def test_whoever_confirms_first_has_it(driver):
 
 @pytest.mark.slow
 def test_a_key_is_changed_while_people_come_and_go(driver):
-    """The test takes every step of docs/keys.md, with each kind of process that runs during the step."""
+    """The test takes every step of docs/operate/run/keys.md, with each kind of process that runs during the step."""
     before = [given(driver, anybody()) for _ in range(3)]
     known = {account.subject: opened(driver, account) for account in before}
     first, second = Vault(COOKIE_KEY, NEW_KEY), Vault(NEW_KEY, COOKIE_KEY)

@@ -1,8 +1,8 @@
 """Random lives of a case are compared step by step with a model. The model knows the law from the guide, and counts the
 days itself.
 
-The law is the table of docs/cases.md, which is written by hand; days are counted one by one. So the test notices if a
-rule is missing in the code.
+The law is the table of docs/integrate/api/cases.md, which is written by hand; days are counted one by one. So the test
+notices if a rule is missing in the code.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ class Law:
 
 LAW = {
     (status, action): Law(frozenset(by.split(", ")), becomes.strip("`"), tuple(re.findall(r"`([a-z.-]+)`", events)))
-    for action, by, before, becomes, events in ROW.findall((ROOT / "docs" / "cases.md").read_text())
+    for action, by, before, becomes, events in ROW.findall((ROOT / "docs/integrate/api/cases.md").read_text())
     for status in re.sub("[`,]", "", before).replace("open", OPEN).replace("any", ANY).split()
 }
 ACTIONS = sorted({action for _, action in LAW} - {"lapse"})
@@ -56,7 +56,7 @@ CARRIED = {
     ("result-under-way", "receive_papers"): "result-at-hall",
 }
 """Where the papers of a case are after each action. The keys are where they were before, and the action. The case was
-filed in another region (docs/cross-region.md). Its result goes the other way."""
+filed in another region (docs/staff/cross-region.md). Its result goes the other way."""
 OF_EITHER_DEPARTMENT = {"hand_back", "deliver", "reopen"}
 BY_WHOEVER_HAS_IT = {"accept", "accept_provisionally", "not_accept", "request_correction", "suspend", "resume"}
 BY_WHOEVER_HAS_IT |= {"finish_step", "approve", "refuse", "delegate"}

@@ -1,11 +1,11 @@
-"""The table in docs/cases.md agrees with the code for every status, action and role."""
+"""The table in docs/integrate/api/cases.md agrees with the code for every status, action and role."""
 
 from collections import defaultdict
 
 from services.cases.workflow.states import ACTIONS, BEFORE_CORRECTION, OPEN, SAME, STATUSES, TRANSITIONS
 from tests.support.repository import ROOT
 
-PAGE = ROOT / "docs" / "cases.md"
+PAGE = ROOT / "docs/integrate/api/cases.md"
 TARGETS = {SAME: "stays", BEFORE_CORRECTION: "as before"}
 
 
