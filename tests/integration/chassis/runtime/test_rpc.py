@@ -1,4 +1,4 @@
-"""Calls over the broker. They use the same service as `test_bus`."""
+"""Calls over the broker. They use the same service as `test_event_handlers.py`."""
 
 import asyncio
 import contextlib

@@ -1,4 +1,4 @@
-"""Forged access tokens, which the provider accepts at none of its endpoints. `test_gateway_tokens` has the same for the
+"""Forged access tokens, which the provider accepts at none of its endpoints. `tests/unit/gateway/auth/test_tokens.py` has the same for the
 gateway."""
 
 from __future__ import annotations
