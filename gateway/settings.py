@@ -50,8 +50,8 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
     upstreams_url: ServiceAddress = Field(
         default="http://logout-identity:8001",
         description=(
-            "the URL at which the gateway asks `logout-identity` about [external logins](docs/operate/connect/external-logins.md). The default "
-            "fits Compose and Kubernetes"
+            "the URL at which the gateway asks `logout-identity` about [external "
+            "logins](docs/operate/connect/external-logins.md). The default fits Compose and Kubernetes"
         ),
     )
     cookie_key: SealingKey
@@ -89,8 +89,8 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
         default="",
         description=(
             "networks of your own proxies, such as `10.20.0.0/16,fd00::/8`, whose `X-Forwarded-For` gives the "
-            "visitor's IP address for the [rate limits](docs/develop/reasons/identity.md#limits-on-guessing). Without it the peer "
-            "is the visitor"
+            "visitor's IP address for the [rate limits](docs/develop/reasons/identity.md#limits-on-guessing). Without "
+            "it the peer is the visitor"
         ),
     )
     clamd: str = Field(
@@ -98,8 +98,8 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
         pattern=r"^$|^/|^\S+:[0-9]{1,5}$",
         description=(
             "the virus scanner, `host:port` or the path of its socket (ClamAV's `clamd`, [set up for "
-            "this](docs/operate/install/files.md#the-virus-scanner)). Required in production; while it is down, files wait and nobody reads"
-            " them"
+            "this](docs/operate/install/files.md#the-virus-scanner)). Required in production; while it is down, files "
+            "wait and nobody reads them"
         ),
     )
     sms_templates: str | None = None
@@ -108,7 +108,8 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
         default=SecretStr(""),
         description=(
             "the last path segment of the callback URL for delivery receipts ([text "
-            "messages](docs/operate/connect/text-messages.md#receipts)), 20 characters or more; without it there is none"
+            "messages](docs/operate/connect/text-messages.md#receipts)), 20 characters or more; without it there is "
+            "none"
         ),
     )
     push_public_key: str = Field(default="", pattern=r"^[A-Za-z0-9_-]*=?$")

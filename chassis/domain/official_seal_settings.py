@@ -12,7 +12,7 @@ class SealSettings(ProcessSettings):
         default="",
         pattern=r"^$|^https?://\S+$",
         description=(
-            "the URL of the city's [seal service](docs/integrate/api/results.md#the-seal). Without it, results bear no electronic seal, "
-            "and the process `seals-cases` is not needed"
+            "the URL of the city's [seal service](docs/integrate/api/results.md#the-seal). Without it, results bear "
+            "no electronic seal, and the process `seals-cases` is not needed"
         ),
     )

@@ -7,6 +7,7 @@ one of these classes.
 from __future__ import annotations
 
 import importlib
+import posixpath
 import re
 import sys
 from collections.abc import Iterable, Iterator
@@ -102,10 +103,15 @@ def table() -> str:
         same.setdefault((area, _told(readers[name]), _default(field), meaning), []).append(name)
     rows = ["| name | who reads it | default | meaning |", "|---|---|---|---|"]
     for (_, who, default, meaning), names in same.items():
-        rows.append(f"| {_names(names)} | {who} | {default} | {meaning} |")
+        rows.append(f"| {_names(names)} | {who} | {default} | {_with_relative_links(meaning)} |")
     for names_of_none, who, meaning in OF_NO_CLASS:
         rows.append(f"| {_names(names_of_none)} | {who} | | {meaning} |")
     return "\n".join(rows)
+
+
+def _with_relative_links(description: str) -> str:
+    """Descriptions link from the repository's root. Make their links relative to the page."""
+    return re.sub(r"(?<=\]\()docs/[^)#]+", lambda path: posixpath.relpath(path[0], PAGE.parent), description)
 
 
 def _names(names: Iterable[str]) -> str:

@@ -113,7 +113,8 @@ def _result(exit_code: int, status: bytes, made: bytes) -> bytes | None:
 @cache
 def _warn_once(missing_feature: str) -> None:
     log.warning(
-        "pictures and PDFs are decoded without %s, which this system lacks; see docs/develop/threats.md#decoding-uploads",
+        "pictures and PDFs are decoded without %s, which this system lacks; see "
+        "docs/develop/threats.md#decoding-uploads",
         missing_feature,
     )
 

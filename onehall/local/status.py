@@ -75,8 +75,8 @@ def for_departments(platform: Platform) -> str:
         lines.insert(0, advice.format(file=platform.state.environment))
     told = "".join(f"  {line}\n" for line in lines)
     use = say(
-        "To see what a department's program gets (docs/integrate/events-python.md, for JavaScript docs/integrate/events-javascript.md),"
-        " paste these lines:"
+        "To see what a department's program gets (docs/integrate/events-python.md, for JavaScript "
+        "docs/integrate/events-javascript.md), paste these lines:"
     )
     return f"{use}\n{told}"
 

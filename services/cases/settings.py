@@ -30,8 +30,8 @@ class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, Fro
     fairness_figures: bool = Field(
         default=True,
         description=(
-            "whether the statistics show [who fares worse](docs/integrate/api/finding-cases.md#who-fares-worse): people of which age, and"
-            " with which identity document. `false` deletes these sums"
+            "whether the statistics show [who fares worse](docs/integrate/api/finding-cases.md#who-fares-worse): "
+            "people of which age, and with which identity document. `false` deletes these sums"
         ),
     )
     answer_days: int = Field(

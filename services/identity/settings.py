@@ -22,8 +22,8 @@ class IdentitySettings(RpcSettings, ManagingSettings):
         default=None,
         description=(
             "a second key, only while `ONEHALL_COOKIE_KEY` is rotated. It can decrypt what it has encrypted before, "
-            "but encrypts nothing new ([how](docs/operate/run/keys.md#rotate-a-key)). Without it, forms that were opened before the "
-            "rotation are refused"
+            "but encrypts nothing new ([how](docs/operate/run/keys.md#rotate-a-key)). Without it, forms that were "
+            "opened before the rotation are refused"
         ),
     )
     registry_url: str | None = Field(
@@ -43,8 +43,8 @@ class IdentitySettings(RpcSettings, ManagingSettings):
         ge=1,
         le=720,
         description=(
-            "how long a [recovery](docs/develop/reasons/identity.md#recovery) waits if one proof is missing. Until then the "
-            "account's owner can stop it"
+            "how long a [recovery](docs/develop/reasons/identity.md#recovery) waits if one proof is missing. Until "
+            "then the account's owner can stop it"
         ),
     )
     recovery_long_wait_hours: int = Field(

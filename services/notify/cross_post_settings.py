@@ -14,8 +14,8 @@ class PostSettings(ProcessSettings):
         pattern=r"^$|^wechat$|^weibo$|^wechat,weibo$",
         description=(
             "the other sites where departments may post their bulletins: `wechat`, `weibo` or `wechat,weibo` "
-            "([bulletins](docs/operate/connect/wechat.md#post-bulletins)). The department chooses for each bulletin. Without it, bulletins "
-            "are posted nowhere else"
+            "([bulletins](docs/operate/connect/wechat.md#post-bulletins)). The department chooses for each bulletin. "
+            "Without it, bulletins are posted nowhere else"
         ),
     )
 

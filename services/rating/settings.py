@@ -53,7 +53,8 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
         le=100,
         description=(
             "the smallest count that the public statistics show. Smaller counts are hidden, larger ones are rounded to"
-            " a multiple of it, so that nobody can be recognised. An [anonymous rating](docs/staff/ratings.md#anonymous-ratings) "
+            " a multiple of it, so that nobody can be recognised. An [anonymous "
+            "rating](docs/staff/ratings.md#anonymous-ratings) "
             "is shown only if at least this many people could have given it. 1 shows all counts exactly"
         ),
     )

@@ -35,7 +35,7 @@ from contracts.broker_accounts import accounts
 from contracts.release import VERSION
 from contracts.topology import SERVICES, Process, processes, publishers
 from deploy.check import __main__ as deployment
-from deploy.check import compose, kubernetes, prometheus, settings_table
+from deploy.check import compose, kubernetes, network_table, prometheus, settings_table, staff_guide
 from deploy.check.kustomize import Document, containers, pod_template, render
 from deploy.check.settings_table import settings_class, settings_read_by
 from gateway.files.settings import FileSettings
@@ -434,7 +434,7 @@ def break_file(file: Path, right: str, wrong: str) -> None:
 @pytest.fixture
 def copy(tmp_path: Path) -> Path:
     """A copy of the files that `deploy.check` reads. Tests put errors into it."""
-    pages = (f"docs/{name}.md" for name in ("settings", "planning", "runbook", "staff-guide", "zh-Hans/staff-guide"))
+    pages = (settings_table.PAGE, network_table.PAGE, *staff_guide.PAGES.values(), "docs/operate/run/runbook.md")
     for file in ("docker-compose.yml", ".env.example", *pages, "departments/api.py"):
         (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / file, tmp_path / file)
@@ -469,7 +469,7 @@ def test_the_example_of_an_overlay_leaves_no_port_open_to_every_address() -> Non
 
 
 def example_in_the_guide(kind: str) -> str:
-    pages = "".join((ROOT / "docs" / name).read_text() for name in ("kubernetes.md", "proxy.md"))
+    pages = "".join((ROOT / "docs/operate/install" / name).read_text() for name in ("kubernetes.md", "proxy.md"))
     examples = re.findall(r"```yaml\n(.*?)```", pages, re.DOTALL)
     (example,) = (text for text in examples if f"kind: {kind}" in text)
     return example

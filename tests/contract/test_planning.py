@@ -23,7 +23,7 @@ def test_every_alert_that_calls_somebody_at_night_has_its_words_for_citizens() -
 
 def test_the_table_of_connections_follows_the_network_policies(tmp_path: Path) -> None:
     shutil.copytree(ROOT / "deploy" / "k8s", tmp_path / "deploy" / "k8s")
-    (tmp_path / "docs").mkdir()
+    (tmp_path / network_table.PAGE).parent.mkdir(parents=True)
     (tmp_path / network_table.PAGE).write_text(PAGE)
     assert list(network_table.faults(tmp_path)) == []
     policies = tmp_path / "deploy" / "k8s" / "base" / "network.yaml"

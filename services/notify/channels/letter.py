@@ -16,7 +16,8 @@ class LetterSettings(ProcessSettings):
     letters: bool = Field(
         default=False,
         description=(
-            "`true`: the departments' officers print letters each working day ([letters](docs/operate/connect/notifications.md#letters))"
+            "`true`: the departments' officers print letters each working day "
+            "([letters](docs/operate/connect/notifications.md#letters))"
         ),
     )
 

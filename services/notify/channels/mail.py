@@ -56,7 +56,8 @@ class MailSettings(ProcessSettings):
         default="",
         pattern=r"^$|^[A-Za-z0-9._-]+@[A-Za-z0-9.-]+$",
         description=(
-            "the email address for bounces ([how](docs/operate/connect/email.md#bounces)). The mailbox of `bounces@hall.example` must also "
+            "the email address for bounces ([how](docs/operate/connect/email.md#bounces)). The mailbox of "
+            "`bounces@hall.example` must also "
             "accept emails to `bounces+…@hall.example`. Without it, bounces go to `ONEHALL_MAIL_FROM`"
         ),
     )

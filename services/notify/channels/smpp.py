@@ -28,8 +28,8 @@ class SmppSettings(ProcessSettings):
     smpp_host: str = Field(
         default="",
         description=(
-            "the host of your own SMSC ([text messages](docs/operate/connect/text-messages.md)), which must speak SMPP 3.4. Without it, no "
-            "SMSC is used"
+            "the host of your own SMSC ([text messages](docs/operate/connect/text-messages.md)), which must speak "
+            "SMPP 3.4. Without it, no SMSC is used"
         ),
     )
     smpp_port: int = Field(default=2775, ge=1, le=65535, description="the SMSC's port")

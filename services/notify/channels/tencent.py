@@ -35,7 +35,8 @@ class TencentSettings(ProcessSettings):
     sms_secret_id: str = Field(
         default="",
         description=(
-            "the account at Tencent Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). Set this, its key, the "
+            "the account at Tencent Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). Set this, its "
+            "key, the "
             "application, signature and templates together, or none of them. Without any provider of text messages, "
             "codes are sent by email only"
         ),

@@ -58,7 +58,7 @@ def test_the_command_says_first_what_to_order(people: int, has_compose: bool) ->
 
 
 DOCS = ROOT / "docs"
-PAGES = [(DOCS / name).read_text() for name in ("planning.md", "zh-Hans/planning.md")]
+PAGES = [(DOCS / name).read_text() for name in ("operate/install/planning.md", "zh-Hans/operate/install/planning.md")]
 ROWS = re.findall(r"^\| ([\d,]{6,}) \|(.*memory.*)\|$", PAGES[0], re.MULTILINE)
 
 

@@ -89,5 +89,6 @@ def test_the_guide_to_installing_has_the_command_of_each_process(process):
 
 def test_the_guide_to_a_new_secret_of_calls_names_each_process_that_reads_it():
     row = re.compile(r"^\| `ONEHALL_RPC_SECRET` \| (.+?) \|", re.MULTILINE)
-    readers, steps = (row.findall((ROOT / "docs" / name).read_text())[0] for name in ("settings.md", "keys.md"))
+    pages = (ROOT / "docs/operate/install/settings.md", ROOT / "docs/operate/run/keys.md")
+    readers, steps = (row.findall(page.read_text())[0] for page in pages)
     assert [name for name in readers.split(", ") if name not in steps] == []
