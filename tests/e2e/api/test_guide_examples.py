@@ -29,14 +29,14 @@ ADDRESS = "HALL=http://127.0.0.1:8000"
 
 ANSWERS = {
     "case-system": {"status": "closed", "decision": "refused", "assigned": "me"},
-    "cases": {"status": "accepted"},
-    "drafts-and-documents": {"item": "elderly-card", "status": "submitted"},
+    "api/cases": {"status": "accepted"},
+    "api/drafts-and-documents": {"item": "elderly-card", "status": "submitted"},
     # the second entry of its history is the question to the source
-    "evidence": {"item": "sole-trader", "status": "submitted", "sequence": 2},
-    "joint-cases": {"item": "birth"},
-    "messages": {"kind": "question", "status": "open"},
+    "api/evidence": {"item": "sole-trader", "status": "submitted", "sequence": 2},
+    "api/joint-cases": {"item": "birth"},
+    "api/messages": {"kind": "question", "status": "open"},
     "partners": {"item": "elderly-card", "status": "submitted"},
-    "ratings-api": {"score": 5},
+    "api/ratings": {"score": 5},
 }
 """What the last answer of each page's first example says."""
 
@@ -63,7 +63,7 @@ def run_first_example(request: pytest.FixtureRequest, platform: Platform, tmp_pa
 
 def test_the_first_example_of_the_api_lists_cases(platform: Platform, tmp_path: Path) -> None:
     """This one is always verbatim, so CI sees that `onehall` finds the local run from a shell."""
-    example = examples("api")[0]
+    example = examples("README")[0]
     assert "$(onehall demo " in example
     (listed,) = answers(run_example(platform, example, tmp_path))
     assert {"items", "next"} <= listed.keys()
@@ -79,12 +79,12 @@ def test_the_first_example_works_as_it_stands_there(
 
 
 def test_the_first_example_of_finding_cases_lists_them(run_first_example: RunFirstExample) -> None:
-    (listed,) = answers(run_first_example("finding-cases"))
+    (listed,) = answers(run_first_example("api/finding-cases"))
     assert {"items", "next"} <= listed.keys()
 
 
 def test_the_first_example_of_results_saves_a_pdf(run_first_example: RunFirstExample, tmp_path: Path) -> None:
-    assert run_first_example("results") == ""
+    assert run_first_example("api/results") == ""
     assert (tmp_path / "result.pdf").read_bytes().startswith(b"%PDF-")
 
 
@@ -127,7 +127,7 @@ def run_example(platform: Platform, example: str, folder: Path) -> str:
 
 def examples(page: str) -> list[str]:
     """Return the examples of a guide that somebody can paste into a shell or save as a program."""
-    text = (ROOT / f"docs/{page}.md").read_text()
+    text = (ROOT / f"docs/integrate/{page}.md").read_text()
     return re.findall(r"^```(?:sh|python)\n(.*?)^```", text, re.DOTALL | re.MULTILINE)
 
 

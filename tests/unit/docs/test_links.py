@@ -43,7 +43,8 @@ def test_links_lead_somewhere(name: str) -> None:
 
 
 def test_mentions_in_code_lead_somewhere() -> None:
-    texts = {name: (ROOT / name).read_text() for name in files("*.py", "*.toml", "*.yml", "*.yaml", "*.example", "*.po", "*.sh")}
+    names = files("*.py", "*.toml", "*.yml", "*.yaml", "*.example", "*.po", "*.sh")
+    texts = {name: (ROOT / name).read_text() for name in names}
     mentions = {(name, mention) for name, text in texts.items() for mention in MENTION.findall(text)}
     assert len(mentions) > 10
     assert {(name, mention) for name, mention in mentions if leads_nowhere(ROOT / "README.md", mention)} == set()
