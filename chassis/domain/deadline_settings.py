@@ -42,7 +42,7 @@ class LimitSettings(ProcessSettings):
         default=None,
         description=(
             "the file with the days off and make-up days that were announced since the release ([time "
-            "limits](docs/staff/time-limits.md))"
+            "limits](docs/operate/install/time-limits.md))"
         ),
     )
     due_soon_days: int = Field(
@@ -53,7 +53,7 @@ class LimitSettings(ProcessSettings):
         max_length=10,
         description=(
             "who is notified about overdue work, and how many working days after its promised limit ([time "
-            "limits](docs/staff/time-limits.md))"
+            "limits](docs/operate/install/time-limits.md))"
         ),
     )
 

@@ -30,6 +30,6 @@ class PlaceSettings(Settings):
         default=None,
         description=(
             "the file with your halls, competent offices, names of regions and [the services that others "
-            "offer](docs/staff/cross-region.md#what-others-do)"
+            "offer](docs/operate/install/places.md#what-others-do)"
         ),
     )
