@@ -83,7 +83,7 @@ def test_it_does_its_work_once_though_its_database_is_away(
             queue.put(event(2))
             assert command.process.stderr
             told = command.process.stderr.readline()
-            assert "the database is away (OperationalError: database is locked); the event waits" in told
+            assert "the database is down (OperationalError: database is locked); the event waits" in told
             other.execute("ROLLBACK")
         wait_until("it is handled, too", lambda: steps(database)[3:] == ["N-2"])
     assert command.end(signal.SIGTERM)[0] == 0
