@@ -117,7 +117,9 @@ def test_shares_of_what_followed(rating_database, department, ask, give, print_e
     }
 
 
-@pytest.mark.bad_input("public figures of a month that does not exist, or of a department, region or month without any")
+@pytest.mark.bad_input(
+    "public statistics of a month that does not exist, or of a department, region or month without any"
+)
 @pytest.mark.parametrize(
     ("asked", "rule"),
     [

@@ -245,7 +245,7 @@ def test_staff_numbers_have_many_forms(office, staff_number):
     assert office.act(number, "accept", official=OUYANG | {"id": staff_number})["status"] == "accepted"
 
 
-@pytest.mark.bad_input("it sends the same act or file again with the same `Idempotency-Key`")
+@pytest.mark.bad_input("it sends the same action or file again with the same `Idempotency-Key`")
 def test_the_same_request_again_gets_the_present_case(office):
     number = office.give()
     asked = {"versions": [office.history(number)[-1]["sequence"]], "idempotency_key": "17"}

@@ -86,7 +86,7 @@ def test_a_system_hands_in_a_file_with_two_calls(office):
     )
 
 
-@pytest.mark.bad_input("it sends the same act or file again with the same `Idempotency-Key`")
+@pytest.mark.bad_input("it sends the same action or file again with the same `Idempotency-Key`")
 def test_a_file_that_is_sent_again_is_there_once(office):
     first, second = (office.hand_in(key="17") for _ in range(2))
     assert (first.json()["id"], second.status_code) == (second.json()["id"], 201)

@@ -311,7 +311,7 @@ def test_every_kind_of_json_is_taken() -> None:
         assert make_door(rpc).post("/api/v1/cases", **sent).status_code == 201
 
 
-@pytest.mark.bad_input("a number with blanks, a sign or a point in an address, or in quotes in a body")
+@pytest.mark.bad_input("a number with blanks, a sign or a point in a URL, or in quotes in a body")
 @pytest.mark.parametrize("written", [" 3 ", "+3", "3.0", "1_0", "03", ""])
 def test_a_number_in_an_address_is_written_as_one(written: str) -> None:
     door = make_door(FakeRpc())
@@ -376,7 +376,7 @@ def test_items_of_either_department_or_kind() -> None:
     assert rpc.of("cases.list_items") == [asked]
 
 
-@pytest.mark.bad_input("a number with blanks, a sign or a point in an address, or in quotes in a body")
+@pytest.mark.bad_input("a number with blanks, a sign or a point in a URL, or in quotes in a body")
 @pytest.mark.parametrize("written", [" 3 ", "3"])
 def test_a_text_in_a_body_is_no_number(written: str) -> None:
     door, schemas = make_door(FakeRpc()), describe()["components"]["schemas"]

@@ -52,7 +52,7 @@ def test_the_provider_reads_no_other_encoding_either() -> None:
     assert rpc.of("identity.answer_protocol") == []
 
 
-@pytest.mark.bad_input("a parameter in an address that was encoded in GBK")
+@pytest.mark.bad_input("a parameter in a URL that was encoded in GBK")
 def test_an_address_that_was_encoded_in_gbk_is_told_so() -> None:
     rpc = FakeRpc()
     refused = make_door(rpc).get("/api/v1/items?q=%BE%D3%D7%A1%D6%A4", headers=ENGLISH)
@@ -61,7 +61,7 @@ def test_an_address_that_was_encoded_in_gbk_is_told_so() -> None:
     assert rpc.calls == []
 
 
-@pytest.mark.bad_input("a slash at the end of an address that a program posts to")
+@pytest.mark.bad_input("a slash at the end of a URL that a client posts to")
 def test_a_slash_behind_the_address_changes_no_request() -> None:
     rpc = FakeRpc({"cases.submit_case": CASE, "cases.act_on_case": CASE, "cases.delete_draft": None})
     door, headers = make_door(rpc), bearer() | ENGLISH

@@ -103,7 +103,7 @@ def test_an_upload_keeps_its_own_head():
     assert (answer.status_code, answer.headers.get("upload-offset")) == (200, "3")
 
 
-@pytest.mark.bad_input("a page's address in capitals, or with a slash at its end")
+@pytest.mark.bad_input("a page's URL in capitals, or with a slash at its end")
 @pytest.mark.parametrize("method", ["GET", "HEAD"])
 @pytest.mark.parametrize(
     ("typed", "meant"),
@@ -123,7 +123,7 @@ def test_an_address_leads_to_the_page_that_is_meant(method, typed, meant):
     assert answer.headers["location"] == meant
 
 
-@pytest.mark.bad_input("a page's address with the full stop of its sentence, or with two slashes")
+@pytest.mark.bad_input("a page's URL with the full stop of its sentence, or with two slashes")
 def test_the_punctuation_of_a_sentence_is_no_part_of_an_address():
     door = make_door(FakeRpc())
     meant = dict.fromkeys(("/progress.", "/progress。", "/Progress/).", "//progress", "/progress，"), "/progress")
@@ -131,7 +131,7 @@ def test_the_punctuation_of_a_sentence_is_no_part_of_an_address():
     assert {typed: door.get(f"{BASE}{typed}", headers=PAGE).headers.get("location") for typed in meant} == meant
 
 
-@pytest.mark.bad_input("two slashes in an address of the API")
+@pytest.mark.bad_input("two slashes in a URL of the API")
 def test_two_slashes_in_an_address_of_the_api_are_one():
     rpc = FakeRpc({"cases.list_cases": {"items": [], "next": None}, "cases.add_reference": {"items": [], "next": None}})
     door = make_door(rpc)

@@ -59,7 +59,9 @@ def test_the_page_says_in_tables_what_the_bars_show() -> None:
     assert 'href="/figures/report.pdf?month=2026-11"' in page
 
 
-@pytest.mark.bad_input("public figures of a month that does not exist, or of a department, region or month without any")
+@pytest.mark.bad_input(
+    "public statistics of a month that does not exist, or of a department, region or month without any"
+)
 def test_the_page_says_what_is_wrong_and_what_to_choose() -> None:
     faults = [
         Fault(pointer="/month", rule="format", value="month"),
