@@ -109,7 +109,7 @@ def test_every_column_of_bytes_is_sealed_anew_or_left_for_a_reason(service, requ
     covered = {column.name for column in COVERED.get(service, ())}
     assert covered.isdisjoint(OTHERWISE[service])
     assert found - covered - set(OTHERWISE[service]) == set(), (
-        "if the column is sealed, follow 'something sealed in a database' in CONTRIBUTING.md"
+        "if the column is encrypted, follow 'An encrypted column' in CONTRIBUTING.md"
     )
     assert covered | set(OTHERWISE[service]) <= found, "there is no such column"
 
