@@ -16,7 +16,7 @@ PAGE = (ROOT / network_table.PAGE).read_text()
 def test_every_alert_that_calls_somebody_at_night_has_its_words_for_citizens() -> None:
     groups = yaml.safe_load((ROOT / "deploy" / "prometheus" / "alerts.yml").read_text())["groups"]
     alerts = [rule for group in groups for rule in group["rules"] if "alert" in rule]
-    table = PAGE.partition("\n## Who is called")[2].partition("\n## ")[0]
+    table = PAGE.partition("\n## On call")[2].partition("\n## ")[0]
     named = {name for line in table.splitlines() if line.startswith("| `") for name in re.findall(r"`(\w+)`", line)}
     assert named - {"page"} == {rule["alert"] for rule in alerts if rule["labels"]["severity"] == "page"}
 
