@@ -1,1 +1,1 @@
-"""`make bench` measures how fast the platform is. Many figures are ratios of two values from the same run."""
+"""The benchmarks that `make bench` runs. Many results are ratios of two values from the same run."""

@@ -1,7 +1,7 @@
-"""Measures every figure in one run on platforms of its own, and prints a table of the results.
+"""Runs all benchmarks on platforms of its own, and prints a table of the results.
 
-The run ends on any machine: each load is a share of what the machine can do, each part has a time limit, and a part
-that fails is a line of the table. It should take less than half an hour on two idle cores, so a new figure should share
+The run ends on any machine: each load is a share of what the machine can do, each part has a timeout, and a part that
+fails is a line of the table. It should take less than half an hour on two idle cores, so a new benchmark should share
 data and rounds with others.
 """
 
@@ -80,7 +80,7 @@ def main() -> None:
     }
     state = Path(os.environ.get("ONEHALL_STATE", "var"))
     state.mkdir(parents=True, exist_ok=True)
-    # without this a query waits in C code, where no time limit can interrupt it
+    # without this a query waits in C code, where no timeout can interrupt it
     set_wait_callback(wait_select)
     table, begun = Table(), time.monotonic()
     with table.never_silent():
@@ -292,7 +292,7 @@ def cost_figures(platform: Platform) -> Iterator[Figure]:
 
 
 def quiet_figures(state: State) -> tuple[Figure, ...]:
-    """Look for a moment whether the machine has anything else to do, before much is measured in vain."""
+    """Check briefly that the machine is otherwise idle, before much is measured in vain."""
     with cpu_contention.none_else(state):
         time.sleep(5)
     return ()

@@ -1,5 +1,5 @@
-"""Measures what the acts of people cost: CPU time of each process, and what stays on the disk. From these figures
-`onehall size` computes how large a platform must be."""
+"""Benchmarks what users' actions cost: the CPU time of each process, and disk space. From these costs `onehall size`
+computes how large a platform must be."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def measure(platform: Platform) -> dict[str, Any]:
 
 
 def _acts(platform: Platform) -> dict[str, tuple[int, Callable[[], None]]]:
-    """Map each act to a number, and to a function that does it so often."""
+    """Map each action to a count, and to a function that performs it that many times."""
     base, port = platform.environment["ONEHALL_BASE_URL"], int(platform.environment["ONEHALL_PORT"])
     cookies = citizen_pages.sign_in(base, "citizen")
 

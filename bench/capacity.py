@@ -14,7 +14,7 @@ from onehall.local.platform import Platform
 CONNECTIONS = 8
 WARM_UP, FILINGS = 40, 240
 FEWEST = 20
-"""The smallest number of filings in a load. A median of fewer would say nothing."""
+"""The smallest number of filings in a load. A median of fewer would be meaningless."""
 
 
 @dataclass(frozen=True, slots=True)

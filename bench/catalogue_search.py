@@ -1,4 +1,4 @@
-"""Measures the catalogue with all service items of a district: the search, the import, and the check of proofs with
+"""Benchmarks the catalogue with all service items of a district: the search, the import, and the check of proofs with
 10,000 items."""
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ def measure_requests(platform: Platform) -> float:
 def measure_proofs() -> tuple[float, float]:
     """Return how many seconds the check of all proofs takes for two catalogues.
 
-    In the first one each item needs three others, and in the second one all items form one circle.
+    In the first one each item needs three others, and in the second one all items form one cycle.
     """
     return _check(crossed(PROOFS), circles=0), _check(ring(PROOFS), circles=1)
 
@@ -93,7 +93,7 @@ def _imported() -> list[dict[str, Any]]:
 
 def _queries() -> Iterator[str]:
     """Yield queries as people type them: parts of the items' names in both scripts, in pinyin, as initials or with a
-    mistake, and everyday words."""
+    typo, and everyday words."""
     chosen = random.Random(1)
     names = [each["name"]["zh-Hans"] for each in _imported()]
     words = (

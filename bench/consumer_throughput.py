@@ -1,5 +1,5 @@
-"""Measures how many events a service handles in a second, including the inbox that keeps it from handling an event
-twice.
+"""Benchmarks a consumer's throughput: how many events a service handles in a second, including deduplication by its
+inbox.
 
 The service is compared with a simple consumer that commits one row for each event. Both use the same queue and the same
 events.
@@ -29,10 +29,10 @@ CASES, STEPS = 1_500, 2
 EVENTS = CASES * STEPS
 ROUNDS = 3
 PREFETCH = 10
-"""How many unconfirmed events the simple consumer may have. This is also the number of workers of a service."""
+"""How many unacknowledged events the simple consumer may have. This is also the number of workers of a service."""
 
 LONGEST_ROUND = 300
-"""The time limit for one round, in seconds."""
+"""The timeout for one round, in seconds."""
 
 LONGEST_PAUSE = 30
 """After this many seconds without an event, the simple consumer stops, because the other events are lost."""
@@ -104,7 +104,7 @@ def _events() -> Iterator[Envelope]:
 
 
 def _consume(connection: Any, url: str) -> None:
-    """Handle the events in the simplest way: write a row, commit, and confirm the event."""
+    """Handle the events in the simplest way: write a row, commit, and acknowledge the event."""
     with closing(psycopg2.connect(url)) as database, closing(connection.channel()) as channel:
         cursor = database.cursor()
         channel.basic_qos(prefetch_count=PREFETCH)

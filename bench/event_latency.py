@@ -1,5 +1,5 @@
-"""Measures how long events take from their commit to the subscribers of a department, while cases are filed at an even
-rate."""
+"""Benchmarks event latency: how long events take from their commit to the subscribers of a department, while cases are
+filed at an even rate."""
 
 from __future__ import annotations
 
@@ -68,11 +68,11 @@ def _is_active(program: httpx2.Client, path: str) -> bool:
 
 @contextmanager
 def _reading(platform: Platform, queues: list[str]) -> Iterator[Callable[[float], list[float]]]:
-    """Run one program of the department for each queue, and yield a function that returns the delays of all events
+    """Run one subscriber of the department for each queue, and yield a function that returns the delays of all events
     since a time.
 
-    Each program is a process of its own, as in real life. Within one process the programs would wait for each other,
-    because of Python's global interpreter lock.
+    Each subscriber is a process of its own, as in real life. Within one process they would wait for each other, because
+    of Python's global interpreter lock.
     """
     with ExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory()))

@@ -60,7 +60,7 @@ def measure(platform: Platform) -> Cost:
 def file_and_wait(platform: Platform, count: int) -> None:
     """File `count` cases, and return when the last email about them has arrived.
 
-    The function watches the folder of the emails, because asking a database would add statements.
+    The function watches the folder of the emails, because querying a database would add statements.
     """
     token, form = prepare(platform)
     gateway, mails = int(platform.environment["ONEHALL_PORT"]), Mails(platform.state)
@@ -101,7 +101,7 @@ def _count_statements(platform: Platform, count: int) -> Counter[str]:
         cursor.execute("ALTER SYSTEM SET log_line_prefix = 'counted [%d] '")
         cursor.execute("ALTER SYSTEM SET log_duration = on")
         cursor.execute("SELECT pg_reload_conf()")
-    time.sleep(1)  # the server answers before all of its processes have read the settings
+    time.sleep(1)  # the server responds before all of its processes have read the settings
     file_and_wait(platform, count)
     with log.open() as file:
         file.seek(begin)

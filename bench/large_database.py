@@ -1,8 +1,9 @@
-"""Compares a platform with 10,000 cases in its database with one that has 1,000,000, or as many as you say.
+"""Scalability benchmark: compares a platform with 10,000 cases in its database with one that has 1,000,000, or a given
+number.
 
 It measures how long people wait for their own cases, for one case, and for a department's worklist. It also measures
 how many cases can be filed in a second, with no other cases and with all of these. Both platforms run at the same time
-and are asked in turn, so that other work of the machine slows both.
+and are queried in turn, so that other work of the machine slows both.
 """
 
 from __future__ import annotations
@@ -37,10 +38,10 @@ AIMS = {
     "a department's figures": 1.2,
     "what to mend": 1.2,
 }
-"""How many times as long each kind of read may take with `MANY` cases as with `FEW`. Other reads have no aim."""
+"""How many times as long each kind of read may take with `MANY` cases as with `FEW`. Other reads have no target."""
 READS = 600
 LONGEST_READS = 45
-"""The time limit for each kind of read, in seconds. A slow machine makes fewer than `READS` reads in this time."""
+"""The timeout for each kind of read, in seconds. A slow machine makes fewer than `READS` reads in this time."""
 ROUNDS = 5
 SECONDS_A_ROUND = 4
 CONNECTIONS = 8
@@ -81,8 +82,8 @@ def _fill(platform: Platform, count: int) -> None:
 
 
 def _renew_items(platform: Platform) -> None:
-    """Let the service items have a new version in the last year. The page of what to mend then compares the cases
-    before and after it, and needs the figures of a whole year."""
+    """Let the service items have a new version in the last year. The page of monthly findings then compares the cases
+    before and after it, and needs the statistics of a whole year."""
     url = platform.environment["ONEHALL_CASES_DATABASE_URL"]
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         # the database refuses to change what was published
@@ -132,7 +133,7 @@ def _late(asked: list[tuple[Platform, Request]]) -> tuple[float, float]:
 
 
 async def _ask_in_turn(asked: list[tuple[Platform, Request]]) -> list[list[float]]:
-    """Send each request again and again, always one after the other, and return the waiting times in milliseconds.
+    """Send each request repeatedly, always one after the other, and return the latencies in milliseconds.
 
     The result has one list for each of the requests.
     """

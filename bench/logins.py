@@ -1,4 +1,4 @@
-"""Measures how many people can sign in to a program in a second, and what it costs to check a password.
+"""Benchmarks how many people can sign in to an OAuth client in a second, and what it costs to hash a password.
 
 These people have a browser session already, so that no password is hashed when they sign in.
 """
@@ -37,7 +37,7 @@ def log_in_many(platform: Platform) -> float:
 
 def measure_hash() -> float:
     """Return how many milliseconds of CPU time the hash of one password takes (argon2id). This is the best of several
-    tries."""
+    runs."""
     took = []
     for _ in range(HASHES):
         started = time.process_time()
@@ -81,8 +81,7 @@ async def _log_in_many(gateway: int, path: str, cookies: str) -> float:
 
 
 async def _log_in(connection: Connection, path: str, cookies: str) -> None:
-    """Sign in once. These are the five requests of a program that has just started and knows only the issuer's
-    address."""
+    """Sign in once. These are the five requests of a client that has just started and knows only the issuer's URL."""
     await connection.ask(Request("/.well-known/openid-configuration"), 200)
     location = await connection.ask_where(Request(path, headers=(f"Cookie: {cookies}",)))
     form = {

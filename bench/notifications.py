@@ -1,4 +1,4 @@
-"""Measures how fast messages are sent.
+"""Benchmarks how fast notifications are sent.
 
 Many emails are compared with a plain loop that uses `smtplib`, and single messages with an empty call through the
 gateway.

@@ -1,7 +1,7 @@
-"""Tries whether the processor cores that `onehall size` computes are enough for the busiest hour, and whether half of
-them are too few.
+"""Load test: checks whether the processor cores that `onehall size` computes are enough for the peak hour, and whether
+half of them are too few.
 
-The whole platform may use two cores. How many people it is then made for follows from what their acts cost on this
+The whole platform may use two cores. How many people it is then made for follows from what their actions cost on this
 machine, so no speed is expected.
 """
 
@@ -36,8 +36,8 @@ Act = Callable[[int], Awaitable[object]]
 
 
 def measure(platform: Platform, costs: Mapping[str, Any]) -> tuple[int, float, float]:
-    """Return for how many people two cores are enough as computed. Return also which share of their acts is answered
-    promptly in the busiest hour, with these two cores and with one."""
+    """Return for how many people two cores are enough as computed. Return also which share of their actions is answered
+    promptly in the peak hour, with these two cores and with one."""
     cores = sorted(os.sched_getaffinity(0))[:CORES]
     if len(cores) < CORES:
         raise RuntimeError(f"this needs {CORES} processor cores")
@@ -53,7 +53,8 @@ def measure(platform: Platform, costs: Mapping[str, Any]) -> tuple[int, float, f
 
 
 def _pin(platform: Platform, cores: Collection[int]) -> None:
-    """Let all processes of the platform run on these cores only. Processes that they start later inherit this."""
+    """Set the CPU affinity of all processes of the platform to these cores. Processes that they start later inherit
+    it."""
     for process in processes(platform.state):
         with suppress(FileNotFoundError):  # it has ended
             for thread in Path(f"/proc/{process.pid}/task").iterdir():
@@ -81,7 +82,8 @@ def _acts(platform: Platform) -> dict[str, Act]:
 
 
 async def _answered_promptly(acts: Mapping[str, Act], rates: Mapping[str, float]) -> float:
-    """Do each act at its rate, however long the answers take, and return the share that was answered promptly."""
+    """Perform each action at its rate, however long the responses take, and return the share that got a prompt
+    response."""
     begun = time.monotonic()
 
     async def one(act: Act, number: int, rate: float) -> bool:

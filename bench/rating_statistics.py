@@ -1,7 +1,7 @@
-"""Compares a database with 1,000 ratings with one that has 1,000,000.
+"""Scalability benchmark: compares a database with 1,000 ratings with one that has 1,000,000.
 
-It measures how long the public figures and a new rating take. Both databases have ratings of the same places and
-months, and are asked in turn, so that other work of the machine slows both.
+It measures how long the public statistics and a new rating take. Both databases have ratings of the same places and
+months, and are queried in turn, so that other work of the machine slows both.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ _SUMS = text(
 
 
 def measure(platform: Platform) -> dict[str, tuple[float, float]]:
-    """Return for the public figures and for a new rating how long they take, as medians in milliseconds.
+    """Return for the public statistics and for a new rating how long they take, as medians in milliseconds.
 
     In each pair, the value with few ratings comes first. The servers of the platform must run.
     """

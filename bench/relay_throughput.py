@@ -1,4 +1,4 @@
-"""Measures how many events the relay publishes in a second.
+"""Benchmarks the outbox relay's throughput: how many events it publishes in a second.
 
 It is compared with a simple publisher: pika's SelectConnection with 500 unconfirmed events at a time, the same quorum
 queue and the same body. The relay is also measured with a history of a million published events, and compared with an

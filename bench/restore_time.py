@@ -1,4 +1,5 @@
-"""Measures how long a platform with many cases takes until it works again after its machine is lost.
+"""Benchmarks the time to restore a backup: how long a platform with many cases takes until it works again after its
+machine is lost.
 
 Each case has its history and the events about it. Each tenth has a small document, so that the number of files counts
 and not the speed of the disk. With more of them, removing the folders would take longer than everything else.
@@ -64,8 +65,8 @@ class Restored:
 
 
 def measure(state: Path, port: int) -> Iterator[tuple[int, Restored]]:
-    """Restore a growing platform again and again, each time to an empty folder, as on a new machine. Yield the number
-    of its cases, and how long it took."""
+    """Restore a growing platform repeatedly, each time to an empty folder, as on a new machine. Yield the number of its
+    cases, and how long it took."""
     copy = state / "bench-backup"
     shutil.rmtree(copy, ignore_errors=True)
     with fresh(state / "bench", port) as platform:

@@ -13,7 +13,7 @@ from onehall.local.platform import Platform
 SETTLING = 120
 """How many seconds to wait after the start of a new platform before measuring it.
 
-During this time the platform still does work that is done only once, and its relays look at the queues more often.
+During this time the platform still does work that is done only once, and its relays poll the queues more often.
 """
 
 SECONDS = 30

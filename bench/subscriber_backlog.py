@@ -1,4 +1,4 @@
-"""Measures how long an event takes from its commit to a department's subscriber while another subscriber is 100,000
+"""Benchmarks the latency of an event from its commit to a department's subscriber while another subscriber is 100,000
 events behind.
 
 This time is compared with the time without such a subscriber.

@@ -1,5 +1,5 @@
-"""Measures how many cases can be filed and how many people can sign in, in a second. Both are compared with the same
-echo calls through the gateway."""
+"""Benchmarks throughput: how many cases can be filed and how many people can sign in, in a second. Both are compared
+with the same echo calls through the gateway."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Measures how many access tokens the gateway checks in a second on one core. Each token is checked for the first time,
-and then again."""
+"""Benchmarks how many access tokens (JWTs) the gateway verifies in a second on one core. Each token is verified for the
+first time, and then again from the cache."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from gateway.auth.tokens import ALGORITHM, AUDIENCE, TYPES, Tokens
 from gateway.rpc.calls import Call, Calls
 
 ISSUER = "https://onehall.example"
-DISTINCT = 5_000  # fewer than the gateway remembers, so that the second measurement checks no signature
+DISTINCT = 5_000  # fewer than the gateway caches, so that the second measurement checks no signature
 REPEATED = 50_000
 ROUNDS = 3
 
 
 class Identity(Calls):
-    """Takes the place of the service `identity`, which the gateway only asks for its public keys."""
+    """A stub of the service `identity`, which the gateway only asks for its public keys."""
 
     def __init__(self, key: ECKey) -> None:
         super().__init__(self.answer)

@@ -1,6 +1,6 @@
-"""Measures how long an event takes from its commit until a webhook has received it.
+"""Benchmarks webhook latency: how long an event takes from its commit until a webhook has received it.
 
-This is measured while nearly nothing else happens, and with ten endpoints of which one stops answering.
+This is measured while nearly nothing else happens, and with ten endpoints of which one stops responding.
 """
 
 from __future__ import annotations
@@ -34,8 +34,8 @@ def measure(platform: Platform, ca: trustme.CA, rare: Load, steady: Load) -> tup
     others.
 
     "Idle" means that cases are filed as `rare` says. The second value is a ratio of 95th percentiles: how many times as
-    long nine endpoints wait while a tenth one is dead as while it answers. The dead endpoint accepts requests and never
-    answers, which costs more than an endpoint that refuses them.
+    long nine endpoints wait while a tenth one is dead as while it responds. The dead endpoint accepts requests and
+    never responds, which costs more than an endpoint that refuses them.
     """
     gateway = int(platform.environment["ONEHALL_PORT"])
 

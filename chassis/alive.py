@@ -1,8 +1,8 @@
-"""The health check of our containers with Compose: `python -m chassis.alive URL`. It succeeds if the URL answers.
+"""The health check of our containers with Compose: `python -m chassis.alive URL`. It succeeds if the URL responds.
 
-Docker starts a container again if its process has ended, and does nothing if the process hangs. So this check also ends
-a process that has not answered at `/healthz` for a minute. It does not look at `/readyz` for that: otherwise all
-processes would start again and again while the database is away. On Kubernetes the liveness probe does the same.
+Docker restarts a container if its process has exited, and does nothing if the process hangs. So this check also
+terminates a process that has not responded at `/healthz` for a minute. It does not use `/readyz` for that: otherwise
+all processes would restart again and again while the database is down. On Kubernetes the liveness probe does the same.
 """
 
 from __future__ import annotations
@@ -17,16 +17,16 @@ from urllib.parse import urlsplit
 
 PATIENCE_SECONDS = 60
 START_SECONDS = 300
-"""For how long a process need not answer after its start."""
+"""How long a process may take to respond after its start."""
 
 STOP_SECONDS = 20
-"""For how long a process may finish its work after the signal to end. Then it is killed."""
+"""How long a process may finish its work after SIGTERM. Then it is killed."""
 
 _ANSWER_SECONDS = 2.0
 
 
 def main(url: str, memory: Path) -> int:
-    """Return 0 if `url` answers with 200. `memory` is a file that is gone after a start of the container."""
+    """Return 0 if `url` responds with 200. `memory` is a file that is gone after a restart of the container."""
     place = urlsplit(url)
     if _answers(place.netloc, "/healthz"):
         _write(memory, time.monotonic() + PATIENCE_SECONDS)
@@ -49,7 +49,7 @@ def _answers(server: str, path: str) -> bool:
 
 
 def _deadline(memory: Path) -> float:
-    """Return until when the process has to answer, on the machine's monotonic clock."""
+    """Return the deadline by which the process has to respond, on the machine's monotonic clock."""
     try:
         return float(memory.read_text())
     except (OSError, ValueError):
@@ -59,7 +59,7 @@ def _deadline(memory: Path) -> float:
 
 
 def _write(memory: Path, deadline: float) -> None:
-    # replaced at once, because Docker kills a check that takes too long
+    # replaced atomically, because Docker kills a check that takes too long
     new = memory.with_suffix(".new")
     new.write_text(str(deadline))
     new.replace(memory)
@@ -71,8 +71,8 @@ def _is_in_a_container() -> bool:
 
 
 def _end(*, is_patient: bool) -> None:
-    """End the container's process. Its init passes the first signal on. The second one reaches all but the init, which
-    then ends, too."""
+    """Terminate the container's process. Its init forwards SIGTERM. SIGKILL reaches all but the init, which then exits,
+    too."""
     sys.stderr.write("/healthz has not answered for too long, so the process is ended\n")
     if is_patient:
         os.kill(1, signal.SIGTERM)

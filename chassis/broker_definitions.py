@@ -1,5 +1,5 @@
-"""Makes the platform's accounts at RabbitMQ: `python -m chassis.broker_definitions show|apply`. It can be repeated
-safely.
+"""Creates the platform's RabbitMQ accounts and permissions: `python -m chassis.broker_definitions show|apply`. It is
+idempotent.
 
 `show` prints a definitions file for `rabbitmqctl import_definitions`; `apply` gives it to the broker over
 `ONEHALL_BROKER_MANAGEMENT_URL`, whose account must be an administrator's. The passwords come from the environment,

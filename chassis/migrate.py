@@ -1,5 +1,5 @@
-"""Brings the services' databases up to date: `python -m chassis.migrate [service...]`. It can safely run twice at
-once."""
+"""Runs the database migrations (Alembic) of the services: `python -m chassis.migrate [service...]`. It can safely run
+twice at once."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _ROOT = Path(__file__).resolve().parent.parent
 _MIGRATION_LOCK = 0x0A1E
 _LOOK_AGAIN_SECONDS = 0.5
 _WITHOUT_LIMITS = "SET statement_timeout = 0; SET lock_timeout = 0"
-"""Switches off the time limits that the database role may have. They are meant for the services, not for migrations
+"""Switches off the timeouts that the database role may have. They are meant for the services, not for migrations
 (docs/operate/install/planning.md)."""
 _NOTE_TYPES = (
     f"INSERT INTO event_types (type, after) SELECT type, ({LAST_POSITION}) FROM unnest(%s::text[]) AS new (type)"  # noqa: S608
@@ -39,7 +39,7 @@ def migrate(service: str) -> None:
     are in `services/<service>/migrations/versions`. A new database gets at once what all of them lead to.
 
     A database that a later release has migrated stays as it is, because this release can use it, too. So operators can
-    go back to this release.
+    roll back to this release.
     """
     if _is_behind(service):
         with _turn(service):
@@ -122,8 +122,8 @@ def _versions(service: str) -> Path:
 
 @contextmanager
 def _turn(service: str) -> Iterator[None]:
-    """Hold the lock for migrations, so that only one process migrates at a time. The others ask for the lock again and
-    again instead of waiting in one statement, because CREATE INDEX CONCURRENTLY waits for every running query."""
+    """Hold the lock for migrations, so that only one process migrates at a time. The others poll for the lock instead
+    of waiting in one statement, because CREATE INDEX CONCURRENTLY waits for every running query."""
     # the end of the connection releases the lock
     with closing(psycopg2.connect(database_url(service))) as connection, connection.cursor() as cursor:
         connection.autocommit = True

@@ -207,7 +207,7 @@ def create_inbox(op: Operations) -> None:
 
 
 def create_recently(op: Operations) -> None:
-    """Create the table of what was done a short while ago (`chassis.db.deduplication`)."""
+    """Create the deduplication table, of what was done a short while ago (`chassis.db.deduplication`)."""
     op.execute("CREATE TABLE recently (key bytea PRIMARY KEY, until timestamptz NOT NULL)")
 
 
@@ -274,8 +274,8 @@ def build_index_of_limits(op: Operations, limits: Collection[str]) -> None:
 
 
 def create_rate_limits(op: Operations) -> None:
-    """Create the table that counts tries for rate limits (`chassis.db.rate_limits`). If somebody has all their tries
-    again, no row is needed for them."""
+    """Create the table that counts attempts for rate limits (`chassis.db.rate_limits`). If somebody has all their
+    attempts again, no row is needed for them."""
     op.execute(
         """
         CREATE TABLE rate_limits (

@@ -1,5 +1,5 @@
-"""Starts the command `onehall`, with which operators manage a platform. If a command fails, it prints one line that
-says why, and ends with exit code 2."""
+"""The entry point of the command `onehall`, with which operators manage a platform. If a command fails, it prints one
+line that says why, and ends with exit code 2."""
 
 from __future__ import annotations
 
@@ -44,8 +44,7 @@ MODULES = {
 
 
 class Commands(click.Group):
-    """The subcommands of `onehall`. The module of a subcommand is imported only when it is called, because some load
-    slowly."""
+    """The subcommands of `onehall`. The module of a subcommand is imported lazily, because some load slowly."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         return [name for name, module in MODULES.items() if module != LOCAL or _can_run_here()]
@@ -69,7 +68,7 @@ def _can_run_here() -> bool:
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"]})
 @click.version_option(describe(), message="%(prog)s %(version)s")
 def onehall() -> None:
-    """Run a OneHall platform: its accounts, programs, service items, events and messages, and the demo.
+    """Run a OneHall platform: its accounts, clients, service items, events and messages, and the demo.
 
     The settings in the environment say which platform. Without ONEHALL_ENVIRONMENT it is the local one of this
     checkout.

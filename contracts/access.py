@@ -1,18 +1,19 @@
-"""The codes that the access log uses: who looks at a citizen's data, at what, and why. The log contains no free
-text."""
+"""The codes of the access log, the audit log of data access: who accessed a citizen's data, which data, and why. The
+log contains no free text."""
 
 from __future__ import annotations
 
 from typing import Final
 
-# codes for who looked at the data, besides the roles of staff
+# codes for who accessed the data, besides the roles of staff
 PROGRAM: Final = "program"
-"""In the access log: the data was read by a department's or the platform's own program, which signs in as itself."""
+"""In the access log: the data was read by a department's or the platform's own client, which authenticates as
+itself."""
 PARTNER: Final = "partner"
-"""In the access log: the data was read by the program of an organisation that files for the citizen, such as a bank."""
+"""In the access log: the data was read by the client of an organisation that files for the citizen, such as a bank."""
 CLIENT: Final = "client"
-"""In the access log: the data was read by a program to which the citizen gave access, and which is not the platform's
-own."""
+"""In the access log: the data was read by a third-party client to which the citizen gave access, and which is not the
+platform's own."""
 AGENT: Final = "agent"
 """In the access log: the data was read by somebody whom the citizen authorised, or by a guardian."""
 SELF: Final = "self"
@@ -20,7 +21,7 @@ SELF: Final = "self"
 really them."""
 ROLES: Final = ("clerk", "officer", "operator", "auditor", PROGRAM, PARTNER, CLIENT, AGENT, SELF)
 
-# codes for what they looked at
+# codes for what they accessed
 CASE: Final = "case"
 HISTORY: Final = "history"
 DOCUMENT: Final = "document"
@@ -60,7 +61,7 @@ WHATS: Final = (
     *(RATING, RECTIFICATION, MESSAGE, DELIVERIES),
 )
 
-# codes for why they looked at it
+# codes for why they accessed it
 HANDLING: Final = "handling"
 COUNTER: Final = "counter"
 TELEPHONE: Final = "telephone"
@@ -74,8 +75,8 @@ ON_BEHALF: Final = "on-behalf"
 OWN_REQUEST: Final = "own-request"
 ADMINISTRATION: Final = "administration"
 STAFF_PURPOSES: Final = (HANDLING, COUNTER, TELEPHONE, COMPLAINT, SUPERVISION)
-"""The purposes that staff can choose from when they say why they look at a citizen's data."""
+"""The purposes that staff can choose from when they say why they access a citizen's data."""
 PURPOSES: Final = (*STAFF_PURPOSES, AUDIT, AUTOMATIC, DELIVERY, CONSENTED, ON_BEHALF, ADMINISTRATION, OWN_REQUEST)
 
-# codes for the way in which they looked at it, besides the channels
+# codes for how they accessed it, besides the channels
 COMMAND_LINE: Final = "command-line"

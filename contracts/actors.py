@@ -1,5 +1,5 @@
-"""Describes who makes a call, and through which channel. The gateway reads it from the access token, and the services
-trust it."""
+"""The actor (authenticated caller) of a request, and its channel. The gateway reads it from the access token, and the
+services trust it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 
 CHANNELS = ("hall", "web", "app", "kiosk")
 OWN_CLIENTS = (*CHANNELS, "app-pages")
-"""The ids of the platform's own clients (OAuth). `app` is the program on phones, and `app-pages` are the pages at
+"""The ids of the platform's own clients (OAuth). `app` is the native app on phones, and `app-pages` are the pages at
 `/app/`."""
 MANDATE = "urn:onehall:mandate"
 """The type of authorization detail (RFC 9396) that limits what somebody may do for another person."""
@@ -36,15 +36,15 @@ officers."""
 
 
 def new_client_id() -> str:
-    """Return an id for a program that registers itself as a client."""
+    """Return an id for a client that registers itself (dynamic client registration)."""
     return f"dyn-{secrets.token_hex(12)}"
 
 
 def has_registered_itself(client: str) -> bool:
-    """Return whether the client with this id has registered itself, in this release or a former one. No operator has
-    checked such a program.
+    """Return whether the client with this id has registered itself, in this release or an earlier one. No operator has
+    checked such a client.
 
-    The form of the id shows this, so the reader of a token needs no call to find out.
+    The form of the id shows this, so the reader of a token needs no RPC to find out.
     """
     return _SELF_REGISTERED.fullmatch(client) is not None
 
@@ -62,21 +62,21 @@ class Mandate:
 
 @dataclass(frozen=True, slots=True)
 class Actor:
-    """The person or program that a call is made for.
+    """The person or client that a request is made for.
 
-    - `subject`: the account's `sub`, or the client id of a program. It is never a name.
-    - `roles`: the roles of staff. A citizen has none, and nobody has any in a program that has registered itself.
+    - `subject`: the account's `sub`, or the id of a client. It is never a name.
+    - `roles`: the roles of staff. A citizen has none, and nobody has any in a client that has registered itself.
     - `scopes`: what the access token allows (RFC 6749, section 3.3).
-    - `organisation`: the organisation outside government that a program works for. It is no department, and has no
-      right over cases.
+    - `organisation`: the organisation outside government that a client works for. It is no department, and has no right
+      over cases.
     - `act`: the subject of somebody who acts for the person, with an exchanged token (RFC 8693, section 4.1). They may
       do what the person may do, or only what `mandate` says.
-    - `hall`: where the clerk or officer works who makes the call. It gives no right.
-    - `region`: the region of this hall, if it has one. It comes from the services and not from the call, and limits
+    - `hall`: where the clerk or officer works who makes the request. It gives no right.
+    - `region`: the region of this hall, if it has one. It comes from the services and not from the request, and limits
       what staff may do.
     - `checks`: how the identity of the person was checked at the counter (`CHECKS`).
     - `program`: the department's own system that acts in the name of this official. It comes from the service `cases`
-      and not from the call.
+      and not from the request.
     - `acr`: the level of assurance. It is 1 if nobody has checked who the person is, 2 if a registry has or two factors
       were used, 3 if somebody has in person at a counter, and 0 if it is unknown.
     - `client_name`: the name of a department's case system, for the people who work beside it.
@@ -102,26 +102,27 @@ class Actor:
     represents: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
-        # tokens of former releases, and calls of their gateways, may name what the person is at work
+        # tokens of previous releases, and RPCs of their gateways, may contain the person's staff roles, department and
+        # hall
         if self.is_of_stranger and (self.roles or self.department or self.hall):
             for name, nothing in (("roles", ()), ("department", None), ("hall", None)):
                 object.__setattr__(self, name, nothing)
 
     @property
     def is_of_stranger(self) -> bool:
-        """Whether the call comes from a program that has registered itself. People who use such a program have no staff
+        """Whether the request comes from a dynamically registered client. People who use such a client have no staff
         roles."""
         return has_registered_itself(self.client)
 
     @property
     def is_case_system(self) -> bool:
-        """Whether the call comes from a department's own case system, which works on the cases that are assigned to it.
-        Its client id (`subject`) is then the assignee."""
+        """Whether the request comes from a department's own case system, which works on the cases that are assigned to
+        it. Its client id (`subject`) is then the assignee."""
         return self.subject == self.client and self.department is not None and WORK_SCOPE in self.scopes
 
     @property
     def is_partner(self) -> bool:
-        """Whether the call comes from a partner's own program, which files for people. The partner is then the
+        """Whether the request comes from a partner's own client, which files for people. The partner is then the
         `organisation`."""
         is_program = self.subject == self.client and self.organisation is not None and self.department is None
         return is_program and FILE_SCOPE in self.scopes
@@ -146,13 +147,13 @@ class Actor:
 
     @property
     def counter(self) -> str | None:
-        """The hall, if the call is made at a counter of it, or None."""
+        """The hall, if the request is made at a counter of it, or None."""
         return self.hall if self.channel == "hall" else None
 
     @property
     def hand(self) -> str:
-        """The subject of the person who really makes the call. If somebody acts for another person, it is the subject
-        of the one who acts."""
+        """The subject of the person who really makes the request. If somebody acts for another person, it is the
+        subject of the one who acts."""
         return self.act or self.subject
 
     @property
@@ -169,7 +170,7 @@ class Actor:
 
     @property
     def is_for_another(self) -> bool:
-        """Whether somebody else makes the call for the person: an agent, a guardian, or a clerk at a counter."""
+        """Whether somebody else makes the request for the person: an agent, a guardian, or a clerk at a counter."""
         return self.act is not None or self.mandate is not None
 
     def as_staff(self, role: str) -> Actor:
@@ -192,7 +193,7 @@ class Actor:
 
     @classmethod
     def from_dict(cls, fields: dict[str, Any]) -> Actor:
-        """Read an actor from the fields of a call. The caller may have another version, so fields may be missing. A
+        """Read an actor from the fields of an RPC. The caller may have another version, so fields may be missing. A
         missing field gives no right."""
         return cls(
             subject=fields["subject"],
@@ -214,4 +215,4 @@ class Actor:
 
 SYSTEM_SUBJECT = "system"
 SYSTEM = Actor(subject=SYSTEM_SUBJECT, client="onehall")
-"""The actor for everything that the platform does by itself, for example when a time limit ends or an event arrives."""
+"""The actor for everything that the platform does by itself, for example when a deadline passes or an event arrives."""

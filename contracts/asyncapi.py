@@ -1,8 +1,8 @@
 """Generates the AsyncAPI 3.0 document that describes the events. It is made from the classes of events and the list of
 queues, so it is always right.
 
-It describes three sides: what the platform publishes, what a program of a department or an organisation receives
-(`hear-subscription`), and what a program may publish itself (`take-evidence.answered`).
+It describes three sides: what the platform publishes, what a client of a department or an organisation receives
+(`hear-subscription`), and what a client may publish itself (`take-evidence.answered`).
 
 https://www.asyncapi.com/docs/reference/specification/v3.0.0
 """
@@ -22,8 +22,8 @@ _JSON_TYPES = {"str": "string", "int": "integer", "Sealed": "string"}
 
 
 def document(version: str, base_url: str) -> dict[str, Any]:
-    """Return the whole AsyncAPI document, with JSON values only. `base_url` is the address of the platform and of its
-    provider."""
+    """Return the whole AsyncAPI document, with JSON values only. `base_url` is the URL of the platform and of its
+    OpenID provider."""
     return {
         "asyncapi": "3.0.0",
         "info": {

@@ -18,14 +18,14 @@ MESSAGE_BYTES = 16_777_216
 """The largest message that the broker accepts, its setting `max_message_size`. The export of a person's own data may
 have a hundred cases with the longest forms, which is 13 MB.
 
-The broker closes the channel of a sender that exceeds it. A call whose answer is too long would be delivered again and
-again.
+The broker closes the channel of a sender that exceeds it. An RPC request whose response is too long would be
+redelivered endlessly.
 """
 
 RPC_EXCHANGE = "nameko-rpc"
 REPLY_PREFIX = "reply."
-"""The beginning of the routing keys of answers to calls. Services may publish only to such keys. So they can answer,
-but cannot call another service."""
+"""The prefix of the routing keys of RPC responses. Services may publish only to such keys. So they can respond, but
+cannot call another service."""
 
 REPLY_QUEUE_PREFIX = "rpc.reply-gateway-"
 NOTHING = "^$"
@@ -84,8 +84,8 @@ def relay(source: str) -> Account:
 
 
 def service(name: str) -> Account:
-    """Return the broker account of a service. It may answer calls, handle its events, and put events back into its own
-    queues. It declares nothing."""
+    """Return the broker account of a service. It may respond to RPCs, handle its events, and put events back into its
+    own queues. It declares nothing."""
     queues = [topology.service_queue(name, source) for source in topology.SUBSCRIPTIONS.get(name, ())]
     return Account(
         name,
@@ -104,7 +104,7 @@ CONNECTION_CLOSER_TAGS = ("administrator",)
 connection. This service signs the tokens, so it could give itself this tag anyway."""
 
 WARDEN, WARDEN_TAGS = CONNECTION_CLOSER, CONNECTION_CLOSER_TAGS
-"""Former names of these two constants, for programs that still import them."""
+"""Previous names of these two constants, for code that still imports them."""
 
 
 def webhooks() -> Account:
@@ -116,8 +116,8 @@ def webhooks() -> Account:
 
 
 def gateway() -> Account:
-    """Return the broker account of the gateway. It may call every service and read the answers, and declares the queues
-    for both. It also reads the shared history of cases, in a queue of its own."""
+    """Return the broker account of the gateway. It may call every service and read the responses, and declares the
+    queues for both. It also reads the shared history of cases, in a queue of its own."""
     services = "|".join(topology.SERVICES)
     own = f"({re.escape(REPLY_QUEUE_PREFIX)}|{re.escape(topology.NEWS_PREFIX)}).*"
     events = topology.exchange(topology.SUBSCRIBABLE)

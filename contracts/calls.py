@@ -1,5 +1,5 @@
-"""Says which calls to a service change nothing, and which may be made twice. The gateway repeats such a call after a
-lost connection, and a service answers it again after a crash."""
+"""Says which RPC methods are read-only, and which are idempotent. The gateway retries such an RPC after a lost
+connection, and a service handles it again after a crash."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from collections.abc import Sequence
 
 _READS = ("get_", "list_")
 _QUESTIONS = ("find_", "use_proof")
-"""The name prefixes of further calls that change nothing. The gateway does not repeat these. `use_proof` is in this
-list although it marks a proof as used: every request with a proof makes this call, even if the request itself only
+"""The name prefixes of further RPC methods that change nothing. The gateway does not retry these. `use_proof` is in
+this list although it marks a proof as used: every request with a proof makes this RPC, even if the request itself only
 reads."""
 _FILINGS = (
     *("submit_case", "submit_draft", "submit_joint_case", "submit_joint_draft"),
@@ -18,15 +18,15 @@ _READ_ENDPOINTS = ("jwks", "configuration")
 
 
 def is_repeatable(method: str, arguments: Sequence[object]) -> bool:
-    """Whether a call can be made twice with the same effect as once. This is also true when a case is filed, because
-    such a call always has an idempotency key, or a partner's own number for the case."""
+    """Whether an RPC is idempotent: it can be made twice with the same effect as once. This is also true when a case is
+    filed, because such an RPC always has an idempotency key, or a partner's own number for the case."""
     if method == "answer_protocol":
         return bool(arguments) and arguments[0] in _READ_ENDPOINTS
     return method in _FILINGS or method.startswith(_READS)
 
 
 def is_read(method: str, arguments: Sequence[object]) -> bool:
-    """Whether a call only reads, and changes nothing."""
+    """Whether an RPC only reads, and changes nothing."""
     match method, *arguments:
         case "answer_protocol", _, "GET", *_:
             return True

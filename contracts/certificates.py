@@ -1,5 +1,5 @@
-"""Reads files of certificates. This includes those that Windows has saved: with a byte-order mark, in UTF-16, or in
-DER."""
+"""Reads files of X.509 certificates, such as CA bundles. This includes those that Windows has saved: with a byte-order
+mark, in UTF-16, or in DER."""
 
 from __future__ import annotations
 

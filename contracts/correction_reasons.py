@@ -1,5 +1,6 @@
-"""Why staff ask for a document again. They choose a reason, and the applicant reads it in their own language, also in
-an email. What staff write in their own words is shown on the page of the case alone."""
+"""The reasons for a correction request: why staff ask for a document again. They choose a reason, and the applicant
+reads it in their own language, also in an email. What staff write in their own words is shown on the page of the case
+alone."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The codes of countries: those that issue passports, and the places that letters go to.
+"""Country codes (ISO 3166-1): the countries that issue passports, and the destinations of letters.
 
 ISO 3166-1 alpha-3 is the code in the passport, and alpha-2 is the code that tables of country names use. Kosovo has the
 code of ICAO Doc 9303.
@@ -33,5 +33,5 @@ COUNTRIES: Final = {codes[:3]: codes[3:] for codes in _CODES.split()}
 MAINLAND: Final = "CN"
 
 PLACES: Final = frozenset({*COUNTRIES.values(), "HK", "MO", "TW"})
-"""The codes of all places to which a letter may go. The post treats Hong Kong, Macao and Taiwan as places of their
-own."""
+"""The codes of all destinations to which a letter may go. The post treats Hong Kong, Macao and Taiwan as destinations
+of their own."""

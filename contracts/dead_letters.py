@@ -1,5 +1,5 @@
 """Reads dead letters, the events that a subscriber could not handle, and gives an id to each. The platform and the
-programs of departments both use this.
+clients of departments both use this.
 
 A dead letter may be a message that nobody can read. It must not get lost, so nothing is acknowledged here.
 """

@@ -1,4 +1,5 @@
-"""Decodes text files as Windows, office programs and spreadsheets save them."""
+"""Detects the character encoding of text files, and decodes them as Windows, office programs and spreadsheets save
+them."""
 
 from __future__ import annotations
 

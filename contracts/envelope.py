@@ -1,5 +1,5 @@
-"""The form in which every event is sent: CloudEvents 1.0 in structured JSON (https://github.com/cloudevents/spec), with
-our extensions.
+"""The envelope of every event: CloudEvents 1.0 in structured JSON (https://github.com/cloudevents/spec), with our
+extensions.
 
 Extensions: `sequence` (integer from 1, per `source` and `subject`, without gaps), `channel`, `actor` (a role, not a
 person), `hall` (the hall, for a step of a case at its counter), `program` (the client id of the department's own system
@@ -17,8 +17,8 @@ from contracts.events import EVENT_OF, EVENT_OF_TYPE, Event
 
 CONTENT_TYPE = "application/cloudevents+json"
 REPLAY_HEADER = "onehall-replay"
-"""The header of a message whose event is sent again because somebody has asked for it. It has the id of this request,
-so that nobody treats the message as a duplicate."""
+"""The header of a message whose event is replayed on request. It has the id of this request, so that nobody treats the
+message as a duplicate."""
 
 MAX_BYTES = 65_536
 """How many bytes an event can have at most. The CloudEvents specification requires every intermediary to forward 64

@@ -1,8 +1,8 @@
-"""Errors that a service can raise for its caller in another process, where they have the same class.
+"""RPC errors: exceptions that a service can raise for its caller in another process, where they have the same class.
 
 Nameko sends only the `args` of an exception. So every error takes JSON values as positional arguments, and passes them
-on unchanged. `ERROR_OF_PATH` finds the class for the path that was sent. An error that is missing there is a fault of
-the service and no answer, so its text is only logged.
+on unchanged. `ERROR_OF_PATH` finds the class for the path that was sent. An error that is missing there is a bug in the
+service and no response, so its text is only logged.
 """
 
 from __future__ import annotations
@@ -11,8 +11,8 @@ from typing import Any, TypedDict
 
 
 class Fault(TypedDict):
-    """One fault in what somebody has sent: where it is, as a JSON pointer (RFC 6901), the rule that is broken, and the
-    value of this rule."""
+    """One validation error in what somebody has sent: where it is, as a JSON pointer (RFC 6901), the rule that is
+    broken, and the value of this rule."""
 
     pointer: str
     rule: str
@@ -70,7 +70,7 @@ UNSEALED = "unsealed"
 
 class ActionNotAllowed(ServiceError):
     """Raised when an action is not possible in the present status. Args: the action, the status, and what the caller
-    may do now. The last one is missing if the call takes no `action`, or if the service is of the previous release."""
+    may do now. The last one is missing if the RPC takes no `action`, or if the service is of the previous release."""
 
 
 class CorrectionAlreadyRequested(ServiceError):
@@ -79,18 +79,19 @@ class CorrectionAlreadyRequested(ServiceError):
 
 
 class CaseChanged(ServiceError):
-    """Raised when somebody else has changed the case since the caller read it. Read it again, then decide. Args: the
-    case number, its present version, and what has happened since (`sequence`, `at`, `event` and `actor` of each entry).
-    The last one is missing if the service is of a former release."""
+    """Optimistic locking: raised when somebody else has changed the case since the caller read it. Read it again, then
+    decide. Args: the case number, its present version, and what has happened since (`sequence`, `at`, `event` and
+    `actor` of each entry). The last one is missing if the service is of an earlier release."""
 
 
 class VersionNeeded(ServiceError):
-    """Raised when an action needs the version of the case that the caller has read. The status does not show whether
-    somebody else has changed the case. Args: the action."""
+    """Optimistic locking: raised when an action needs the version of the case that the caller has read. The status does
+    not show whether somebody else has changed the case. Args: the action."""
 
 
 class InvalidInput(ServiceError):
-    """Raised when something that the caller has sent is wrong. Args: a list of `Fault`, one for each fault."""
+    """Raised when something that the caller has sent is wrong. Args: a list of `Fault`, one for each validation
+    error."""
 
     @property
     def faults(self) -> list[Fault]:
@@ -122,7 +123,8 @@ class ItemVersionOutdated(ServiceError):
 
 
 class DraftChanged(ServiceError):
-    """Raised when a draft has changed since the caller read it. Args: the draft, its present revision."""
+    """Optimistic locking: raised when a draft has changed since the caller read it. Args: the draft, its present
+    revision."""
 
 
 class TooManyDrafts(ServiceError):
@@ -130,8 +132,8 @@ class TooManyDrafts(ServiceError):
 
 
 class UploadMoved(ServiceError):
-    """Raised when the next part of an upload does not begin where the last one ended. Args: how many bytes have
-    arrived. The next part must begin there."""
+    """Raised when the next chunk of a resumable upload does not begin at the offset where the last one ended. Args: how
+    many bytes have arrived. The next chunk must begin there."""
 
 
 class TooManyUploads(ServiceError):
@@ -155,8 +157,8 @@ class SignInRefused(ServiceError):
 
 
 class TooManyAttempts(ServiceError):
-    """Raised when somebody has tried something too often. Args: after how many seconds it may be tried again. This is
-    the same for existing and unknown accounts."""
+    """Raised when a rate limit is exceeded: somebody has tried something too often. Args: after how many seconds it may
+    be tried again. This is the same for existing and unknown accounts."""
 
 
 class SessionEnded(ServiceError):
@@ -164,8 +166,8 @@ class SessionEnded(ServiceError):
 
 
 class StepUpRequired(ServiceError):
-    """Raised when the person must prove better who they are (RFC 9470). Args: the level of assurance (`acr`) that is
-    needed. That of the access token is lower."""
+    """Step-up authentication: raised when the person must prove better who they are (RFC 9470). Args: the level of
+    assurance (`acr`) that is needed. That of the access token is lower."""
 
 
 class SignInTooOld(ServiceError):
@@ -204,22 +206,22 @@ class FilingNotAgreed(ServiceError):
 
 
 class ReplayUnderWay(ServiceError):
-    """Raised when somebody asks for past events of a subscription while they are being sent already. Only one such
-    request can run at a time. Args: the subscription's name."""
+    """Raised when somebody requests a replay of a subscription while one is running. Only one such request can run at a
+    time. Args: the subscription's name."""
 
 
 class ReplayTooSoon(ServiceError):
-    """Raised when somebody asks for past events of a subscription again too soon. Args: how many seconds must lie
-    between two such requests."""
+    """Raised when somebody requests another replay of a subscription too soon. Args: how many seconds must lie between
+    two such requests."""
 
 
 class TooManyWaiting(ServiceError):
-    """Raised when somebody asks for past events of a subscription, but too many events are waiting in its queue. Args:
-    how many may wait."""
+    """Raised when somebody requests a replay of a subscription, but too many events are waiting in its queue. Args: how
+    many may wait."""
 
 
 class DeadLettersInHand(ServiceError):
-    """Raised when the dead letters of a subscription are being put back or dropped already. Only one such request can
+    """Raised when the dead letters of a subscription are being redriven or dropped already. Only one such request can
     run at a time. Args: the subscription's name."""
 
 
@@ -229,8 +231,7 @@ class LocalRunsOnly(ServiceError):
 
 
 class DeliveryNotFailed(ServiceError):
-    """Raised when somebody wants an event to be sent to a webhook again that was not given up. Args: the delivery, its
-    status."""
+    """Raised when somebody wants to retry a webhook delivery that has not failed. Args: the delivery, its status."""
 
 
 class WebhookTestUnderWay(ServiceError):
@@ -247,13 +248,13 @@ class BulletinActionNotAllowed(ServiceError):
 
 
 class BulletinChanged(ServiceError):
-    """Raised when somebody else has changed the bulletin since the caller read it. Read it again, then decide. Args:
-    the bulletin, its present revision."""
+    """Optimistic locking: raised when somebody else has changed the bulletin since the caller read it. Read it again,
+    then decide. Args: the bulletin, its present revision."""
 
 
 class TextChanged(ServiceError):
-    """Raised when somebody else has changed a text since the caller read it. Read it again, then decide. Args: the kind
-    of thing (`text`, `message`, `rectification`), its name, its present revision."""
+    """Optimistic locking: raised when somebody else has changed a text since the caller read it. Read it again, then
+    decide. Args: the kind of thing (`text`, `message`, `rectification`), its name, its present revision."""
 
 
 class BulletinIsOwn(ServiceError):
@@ -261,7 +262,7 @@ class BulletinIsOwn(ServiceError):
 
 
 class ServiceUnavailable(ServiceError):
-    """Raised when a part of the platform does not answer. The call may be made again later. Args: the part (`cases`,
+    """Raised when a part of the platform does not respond. The request may be retried later. Args: the part (`cases`,
     `database`, ...)."""
 
 

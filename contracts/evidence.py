@@ -1,4 +1,4 @@
-"""Says which programs may answer when a department is asked for evidence. The broker lets only these write, and `cases`
+"""Says which clients may answer when a department is asked for evidence. The broker lets only these write, and `cases`
 accepts only their answers."""
 
 from __future__ import annotations
@@ -12,6 +12,6 @@ ANSWER_SCOPE: Final = "evidence:answer"
 
 
 def may_answer_evidence(scopes: Collection[str], *, is_department: bool) -> bool:
-    """Whether a program may answer requests for evidence in the name of its department or organisation. A program of a
+    """Whether a client may answer requests for evidence in the name of its department or organisation. A client of a
     department that may see its cases needs no other scope."""
     return ANSWER_SCOPE in scopes or (is_department and ("cases" in scopes or WORK_SCOPE in scopes))

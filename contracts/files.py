@@ -1,4 +1,4 @@
-"""Defines which types of files people may hand in. Service items, the check of files and the pages use the same
+"""Defines which types of files people may upload. Service items, the validation of uploads and the pages use the same
 names."""
 
 from __future__ import annotations
@@ -7,14 +7,14 @@ from collections.abc import Collection
 from typing import Final
 
 MAX_BYTES: Final = 20 * 1024 * 1024
-"""The largest size, in bytes, of a file that is kept."""
+"""The largest size, in bytes, of a file that is stored."""
 
 MAX_SENT: Final = 50 * 1024 * 1024
-"""The largest size, in bytes, of a picture when it is sent. The gateway then shrinks it to the size that its document
-needs."""
+"""The largest size, in bytes, of a picture when it is uploaded. The gateway then shrinks it to the size that its
+document needs."""
 
 UNCHECKED_AT_ONCE: Final = 20
-"""How many unchecked files the gateway gets with one call. If it gets so many, more may be waiting."""
+"""How many unchecked files the gateway gets with one RPC. If it gets so many, more may be waiting."""
 
 PDF, JPEG, PNG, DOCX, OFD = "pdf", "jpeg", "png", "docx", "ofd"
 XLSX, PPTX, MP4 = "xlsx", "pptx", "mp4"
@@ -53,8 +53,8 @@ ENDINGS_OF_PICTURES: Final = (
     *(*EXTENSIONS[JPEG], *EXTENSIONS[PNG]),
     *("heic", "heif", "hif", "avif", "webp", "gif", "bmp", "dib", "tif", "tiff"),
 )
-"""The file name extensions of pictures that people may send where JPEG or PNG is wanted. All of them are converted. The
-extension may not fit the content, because phones and chat programs convert pictures without renaming them."""
+"""The file name extensions of pictures that people may send where JPEG or PNG is accepted. All of them are converted.
+The extension may not fit the content, because phones and chat apps convert pictures without renaming them."""
 VIDEOS: Final = (MP4,)
 BULLETIN_TYPES: Final = (*PICTURES, *VIDEOS, PDF, DOCX, XLSX, PPTX, OFD)
 """The types of files that a department may publish with a bulletin."""
@@ -64,7 +64,8 @@ PRINTABLE: Final = (
     *("odt", "ods", "odp", "rtf", "txt", "htm", "html", "mht", "mhtml", "pages", "numbers", "key", "ofd", "caj"),
     *("eml", "msg", "xps", "csv", "md"),
 )
-"""The file name extensions of documents that people can save or print as a PDF in the program that has made them."""
+"""The file name extensions of documents that people can save or print as a PDF in the application that has made
+them."""
 ARCHIVES: Final = ("zip", "zipx", "rar", "7z", "tar", "gz", "tgz", "bz2", "xz")
 """The file name extensions of archives, whose files people can hand in one by one."""
 
@@ -73,7 +74,7 @@ FAULTS: Final = (
     *("heic", "virus", "unscanned", "video", "pages"),
     *("type-document", "type-archive", "xfa", "portfolio", "small-photo"),
 )
-"""The codes for the reasons why a file is refused."""
+"""The error codes for a refused file."""
 
 
 def takes_pictures(types: Collection[str]) -> bool:
@@ -81,8 +82,8 @@ def takes_pictures(types: Collection[str]) -> bool:
 
 
 def endings_taken(types: Collection[str]) -> tuple[str, ...]:
-    """Return the file name extensions that people may send if files of these types are wanted. There are more than for
-    the types themselves, because pictures are converted."""
+    """Return the file name extensions that people may send if files of these types are accepted. There are more than
+    for the types themselves, because pictures are converted."""
     others = [ending for kind in types if kind not in PICTURES for ending in EXTENSIONS[kind]]
     return (*others, *ENDINGS_OF_PICTURES) if takes_pictures(types) else tuple(others)
 
@@ -96,7 +97,7 @@ def accepted(types: Collection[str]) -> str:
 
 
 def most_sent(types: Collection[str], extension: str, most: int) -> int:
-    """Return how many bytes a file may have when it is sent, if it may have `most` when it is kept. Pictures may be
-    larger, because they are shrunk. A file whose extension belongs to another type does not count as a picture."""
+    """Return the maximum size of an upload in bytes, if the stored file may have `most` bytes. Pictures may be larger,
+    because they are shrunk. A file whose extension belongs to another type does not count as a picture."""
     is_other = any(extension in endings for kind, endings in EXTENSIONS.items() if kind not in PICTURES)
     return MAX_SENT if takes_pictures(types) and not is_other else most

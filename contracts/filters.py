@@ -1,5 +1,5 @@
-"""Defines which events a subscription gets, and the routing keys (AMQP 0-9-1 topic patterns) that select them at the
-broker."""
+"""Event filters: which events a subscription gets, and the routing keys (AMQP 0-9-1 topic patterns) that select them at
+the broker."""
 
 from __future__ import annotations
 

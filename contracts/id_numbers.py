@@ -1,4 +1,5 @@
-"""Checks the citizen identity number of GB 11643-1999. Accounts, the counter, searches and forms all use this rule."""
+"""Validates the citizen identity number of GB 11643-1999. Accounts, the counter, searches and forms all use this
+rule."""
 
 from __future__ import annotations
 

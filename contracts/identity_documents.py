@@ -47,7 +47,8 @@ _SHORTER: Final = {"D": "DEU"}
 
 
 def spelled(kind: str, number: str, country: str | None = None) -> str | None:
-    """Return an identity document as the one text that we store for it. Return None if there can be no such document.
+    """Normalize an identity document to the one text that we store for it. Return None if there can be no such
+    document.
 
     `country` is the country of a passport, as three letters (ISO 3166-1). It may stand before the number instead.
     """

@@ -1,4 +1,4 @@
-"""Finds the proxy through which an address is reached. The environment names it: `https_proxy`, `ALL_PROXY`,
+"""Finds the HTTP or SOCKS proxy through which a URL is reached. The environment names it: `https_proxy`, `ALL_PROXY`,
 `NO_PROXY`.
 
 There is no standard for these variables, and each program reads them in its own way. This one understands what people
@@ -18,7 +18,7 @@ _PORTS = {"http": 80, "https": 443}
 
 
 def proxy_for(url: str) -> str | None:
-    """Return the address of the proxy for `url`, or None if it is reached directly.
+    """Return the URL of the proxy for `url`, or None if it is reached directly.
 
     This machine, and names that only the own network knows, never need a proxy (`minio`, `minio.files.svc`).
     """
@@ -53,7 +53,7 @@ def _is_near(host: str, address: IPv4Address | IPv6Address | None) -> bool:
 
 def _covers(entry: str, host: str, address: IPv4Address | IPv6Address | None, port: int | None) -> bool:
     """Whether an entry of `NO_PROXY` means this host, so that it needs no proxy. An entry is `*`, a name (which also
-    covers all names below it), an address or a network, and each may have a port."""
+    covers all names below it), an IP address or a network, and each may have a port."""
     entry = entry.rpartition("://")[2]
     try:
         network = ip_network(entry.strip("[]"), strict=False)

@@ -12,7 +12,7 @@ _COUNTY: Final = 6
 def is_competent(actor: Actor, department: str | None, region: str) -> bool:
     """Whether the actor may work for this `department` in this `region`.
 
-    Staff at a hall are competent in the hall's region. Programs, and officers without a hall, are competent everywhere.
+    Staff at a hall are competent in the hall's region. Clients, and officers without a hall, are competent everywhere.
     Work without a region belongs to the whole department. `chassis.domain.region_filter` has the same rule in SQL.
     """
     if department is None or actor.department != department:

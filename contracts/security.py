@@ -1,5 +1,5 @@
-"""The codes for changes of how an account is protected, such as a new password. The event, the notices to the owner and
-the pages use them."""
+"""The codes of security notices: changes of how an account is protected, such as a new password. The event, the notices
+to the owner and the pages use them."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ FACTORS = ("totp", "passkey", "sms", "mail")
 
 RECOVERY_BEGUN, RECOVERY_READY, RECOVERY_CANCELLED = "recovery-begun", "recovery-ready", "recovery-cancelled"
 RECOVERY_LINK = "recovery-link"
-"""The notice with the link that sets the new password in a recovery. It goes only to the address with which the
-recovery was begun."""
+"""The notice with the link that sets the new password in a password reset (recovery). It goes only to the address with
+which the recovery was begun."""
 
 PASSWORD_CHANGED, PASSWORD_RECOVERED = "password-changed", "password-recovered"
 MAIL_CHANGED, PHONE_CHANGED = "email-changed", "phone-changed"
@@ -54,10 +54,10 @@ CHANGES = (
 
 MAIL, SMS = "mail", "sms"
 FORMER = "former"
-"""The ending in the names of addresses that the account had before a change, as in `mail-former`."""
+"""The suffix in the names of addresses that the account had before a change, as in `mail-former`."""
 DISPLACED = "displaced"
-"""The ending in the names of addresses that the account has lost because somebody has answered "this was not me". Their
-owners go on being told, because that answer may have come from a thief."""
+"""The suffix in the names of addresses that the account has lost because somebody has answered "this was not me". Their
+owners are still notified, because that answer may have come from a thief."""
 
 WAYS = (MAIL, SMS, *(f"{way}-{which}" for which in (FORMER, DISPLACED) for way in (MAIL, SMS)))
 

@@ -1,4 +1,4 @@
-"""Reads the telephone numbers that people write into forms: of mobile phones, of landlines and from abroad, with or
+"""Parses the telephone numbers that people write into forms: of mobile phones, of landlines and from abroad, with or
 without an extension.
 
 Accounts need a phone that gets text messages, so they have a stricter rule (`contracts.typed.phone`).
@@ -40,8 +40,8 @@ _OF_A_FIRM: Final = re.compile(r"([48]00)([0-9]{3})([0-9]{4})")
 
 
 class Telephone(NamedTuple):
-    """A telephone number and its extension. They are kept apart because the extension is dialled only after the call
-    has been answered."""
+    """A telephone number and its extension. They are separate because the extension is dialled only after the call has
+    been answered."""
 
     number: str
     extension: str = ""

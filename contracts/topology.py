@@ -1,5 +1,5 @@
-"""Defines which services publish events, who gets them, and which processes there are. This is the only place that says
-so.
+"""The topology of the platform: which services publish events, who gets them, and which processes there are. This is
+the only place that says so.
 
 The relays, which publish events, declare exchanges and queues from it. The files of supervisor, Compose, Kubernetes and
 Prometheus are generated from it or compared with it.
@@ -22,7 +22,7 @@ its exchange and its queue."""
 
 ANSWERS_BYTES = 268_435_456
 """How many bytes may wait in the queue of `ANSWERS`, and in each queue that belongs to it. So nobody outside can fill
-the broker's disk. The broker refuses more, and the sender tries again later."""
+the broker's disk. The broker refuses more, and the sender retries later."""
 
 SUBSCRIPTIONS: dict[str, tuple[str, ...]] = {
     "identity": ("cases", "rating"),
@@ -35,7 +35,7 @@ sequence without gaps. `ACCESS_LOG` and `WORKPLACES` are the exceptions."""
 
 WORKPLACES = ("cases", "rating")
 """The services that assign work to staff. From `identity` they get only changes of staff, which no other service gets,
-and the news that accounts were joined. So they get no message each time a citizen signs in."""
+and the event that accounts were joined. So they get no message each time a citizen signs in."""
 
 ACCESS_LOG = "identity"
 """The service that keeps the access log. From other services it gets only the events about accesses to citizens' data,
@@ -47,8 +47,8 @@ SUBSCRIBABLE = "cases"
 of cases."""
 
 NEWS_PREFIX = "news.gateway-"
-"""The beginning of the names of queues that gateway processes read. Through such a queue a process learns which cases
-have changed, and updates the pages that are open. The queue belongs to one connection and ends with it."""
+"""The name prefix of the queues for live updates, which gateway processes read. Through such a queue a process learns
+which cases have changed, and updates the pages that are open. The queue belongs to one connection and ends with it."""
 
 NEWS_PATTERN = "case.#"
 NEWS_ARGUMENTS: dict[str, Any] = {"x-queue-type": "classic", "x-max-length": 1_000, "x-overflow": "drop-head"}
@@ -56,19 +56,19 @@ NEWS_ARGUMENTS: dict[str, Any] = {"x-queue-type": "classic", "x-max-length": 1_0
 refuse one, because the relay (the process that publishes events) would then send everything again."""
 
 RETRY_DELAYS = (1, 5, 30, 120)
-"""The pauses in seconds before each further attempt to handle an event that has failed. After the last one it becomes a
-dead letter."""
+"""The retry backoff: the delays in seconds before each further attempt to handle an event that has failed. After the
+last one it becomes a dead letter."""
 
 DELIVERY_LIMIT = 100
 """How often the broker delivers a message that was not acknowledged, before it becomes a dead letter.
 
-This limit is for an event that crashes the process that reads it. If a handler raises an error, the retry queues count
-the attempts. The number must not be too small: a service that cannot start (after a bad deployment) would move its
-whole queue to the dead letters.
+This limit is for a poison message, an event that crashes the process that reads it. If a handler raises an error, the
+retry queues count the attempts. The number must not be too small: a service that cannot start (after a bad deployment)
+would move its whole queue to the dead letters.
 """
 
 ACKNOWLEDGE_SECONDS = 4 * 3_600
-"""How long a program may keep a message before it acknowledges it. After that the broker takes the message back, and
+"""How long a consumer may keep a message before it acknowledges it. After that the broker requeues the message, and
 counts this as one delivery. It is the broker's setting `consumer_timeout`.
 
 RabbitMQ's default is half an hour. With that, if a department's database did not work for two days, its events would be
@@ -76,7 +76,7 @@ delivered too often and go to the dead-letter queue.
 """
 
 DAMAGED_SECONDS = 15
-"""For how many seconds a program leaves out a queue that the broker cannot open, because its files are damaged.
+"""For how many seconds a consumer skips a queue that the broker cannot open, because its files are damaged.
 
 Each attempt to read such a queue ends the connection. Then the other queues are not read, and the broker counts one
 more delivery for every message that was under way.
@@ -86,15 +86,15 @@ _SUSPICIOUS = DELIVERY_LIMIT // 2
 
 
 def is_suspicious(redelivered: bool, headers: Mapping[str, Any] | None) -> bool:
-    """Whether a message has come back so often that it may be the one that crashes its readers. It must then be read
-    alone.
+    """Whether a message was redelivered so often that it may be a poison message, which crashes its consumers. It must
+    then be read alone.
 
-    When a reader is lost, the broker counts one more delivery for every message that the reader had, even if the reader
-    had not begun with it. So one bad event would take the events after it to the dead letters, too. To avoid this, a
-    reader takes more messages only if the next one is not suspicious.
+    When a consumer is lost, the broker counts one more delivery for every message that the consumer had, even if it had
+    not begun with it. So one bad event would take the events after it to the dead letters, too. To avoid this, a
+    consumer takes more messages only if the next one is not suspicious.
 
-    Messages that came back less often are not read alone. The broker puts returned messages behind those that were
-    returned before, so a reader that takes one at a time after each loss would get them out of order.
+    Messages that were redelivered less often are not read alone. The broker puts requeued messages behind those that
+    were requeued before, so a consumer that takes one at a time after each loss would get them out of order.
     """
     count = (headers or {}).get("x-delivery-count")
     # a sender outside the platform may have written this header, but cannot mark a message as redelivered
@@ -146,9 +146,9 @@ def exchange(source: str) -> str:
 def back(queue: str) -> str:
     """Return the name of an exchange that leads only to one queue, its retry queues and its dead letters.
 
-    It is used by the subscriber to try an event again, by the relay (the process that publishes events) to send past
-    events, and by operators to put dead letters back. So nobody needs the default exchange, through which every queue
-    can be reached, even those of calls.
+    It is used by the subscriber to retry an event, by the relay (the process that publishes events) to replay events,
+    and by operators to redrive dead letters. So nobody needs the default exchange, through which every queue can be
+    reached, even those of RPCs.
     """
     return f"{queue}.back"
 
@@ -159,9 +159,10 @@ class Queue:
 
     - `patterns`: the patterns of routing keys by which it is bound to the exchange `<source>.events`.
     - `retry_delays`: for each of its retry queues, how many seconds an event waits there. The queue of a department has
-      none, because its program tries again itself.
-    - `one_reader`: whether the broker delivers to one consumer at a time while the others wait. This keeps the order.
-    - `most_bytes`: a limit for messages from outside. Our own events must never be refused.
+      none, because its subscriber retries by itself.
+    - `one_reader`: single active consumer, whether the broker delivers to one consumer at a time while the others wait.
+      This keeps the order.
+    - `most_bytes`: the maximum size of the queue, for messages from outside. Our own events must never be refused.
     """
 
     name: str
@@ -177,7 +178,7 @@ class Queue:
         return f"{self.name}.dead"
 
     def retry(self, delay: float) -> str:
-        """Return the name of the queue where an event waits for `delay` seconds before it is tried again. From there it
+        """Return the name of the queue where an event waits for `delay` seconds before it is retried. From there it
         returns through `back`, to this queue only."""
         return f"{self.name}.retry.{delay}s"
 
@@ -209,7 +210,7 @@ class Queue:
         """The arguments with which the queue itself is declared. If it gets messages from outside, the broker moves
         none of them to the dead letters.
 
-        Only the reader does this, after it has checked the sender. Otherwise a sender could let a message expire, and
+        Only the consumer does this, after it has checked the sender. Otherwise a sender could let a message expire, and
         the broker would move it there unchecked.
         """
         return self._arguments | ({} if self.is_from_outside else self._dead_lettering(self.dead))
@@ -248,7 +249,7 @@ class Queue:
 
 _OF_TYPE = ".#"
 
-# an operator who looks at dead letters returns them, and each look counts as a delivery. RabbitMQ 4 and later would
+# an operator who inspects dead letters requeues them, and each time counts as a delivery. RabbitMQ 4 and later would
 # drop them after 20 deliveries
 DEAD_ARGUMENTS: dict[str, Any] = {"x-queue-type": "quorum", "x-delivery-limit": 1_000_000}
 
@@ -309,7 +310,7 @@ class Process:
 
 
 EVERY_PROCESS = "processes"
-"""The host name that leads to all processes on Kubernetes. `onehall doctor` uses it to ask each of them."""
+"""The host name that resolves to all processes on Kubernetes. `onehall doctor` uses it to poll each of them."""
 
 
 def process_of(name: str) -> str:
@@ -329,13 +330,13 @@ def processes() -> tuple[Process, ...]:
     relays = [Process(f"relay-{name}", ("chassis.relay", name), slot) for slot, name in enumerate(publishers(), 20)]
     services = [Process(name, (f"services.{name}",), slot) for slot, name in enumerate(SERVICES, 10)]
     webhooks = Process(f"webhooks-{SUBSCRIBABLE}", ("chassis.webhooks", SUBSCRIBABLE), 30)
-    # tells clients that a session has ended. This is not done in identity, because identity cannot reach addresses
-    # outside
+    # back-channel logout: notifies clients that a session has ended. This is not done in identity, because identity has
+    # no outbound access
     logout = Process("logout-identity", ("services.identity.notices",), 31)
-    # asks registers of evidence. It is a separate process for the same reason, and so that a slow register delays no
-    # case
+    # queries registries of evidence. It is a separate process for the same reason, and so that a slow registry delays
+    # no case
     registries = Process("registries-cases", ("services.cases.registries",), 32)
-    # sends mails, text messages and everything else that leaves for people's addresses
+    # sends emails, text messages and all other outbound notifications
     sender = Process("sender-notify", ("services.notify.sender",), 33)
     # asks the seal service to seal results. It uses the code of the gateway, which makes the documents, but it has no
     # public port: whoever took over the gateway could otherwise have anything sealed

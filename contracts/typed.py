@@ -1,7 +1,8 @@
-"""Normalizes what people type, paste and scan, so that every value has one spelling, wherever it comes in.
+"""Input normalization: normalizes what people type, paste and scan, so that every value has one spelling, wherever it
+comes in.
 
 A text that can mean only one thing is accepted as that. If it can mean nothing, the result is `None`, and the caller
-reports the fault.
+reports the validation error.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from urllib.parse import unquote
 from contracts.errors import Fault, InvalidInput
 
 LONGEST = 300
-"""How many characters a text may have to be read as a number, an address or a code. None of these is longer."""
+"""How many characters a text may have to be read as a number, an email address or a code. None of these is longer."""
 LONGEST_COPY = 2_000
 """How many characters a text may have in which we look for the number of a case. Such a text may be a whole link."""
 
@@ -206,7 +207,7 @@ def mail_address(typed: str) -> str | None:
     Addresses that need quotes (RFC 5321, section 4.1.2) are refused."""
     # blanks inside the address are kept, because a blank may stand where a character is missing
     address = text(unicodedata.normalize("NFKC", typed)) if len(typed) <= LONGEST else ""
-    # Chinese keyboards write this full stop, which means a dot in the name of a computer (RFC 3490, section 3.1)
+    # Chinese keyboards write this full stop, which means a dot in a domain name (RFC 3490, section 3.1)
     address = address.replace("\u3002", ".")
     # `=?` begins an encoded word (RFC 2047), which can contain anything
     is_one = len(address) <= MAX_MAIL_ADDRESS and _MAIL_ADDRESS.fullmatch(address) is not None and "=?" not in address

@@ -51,8 +51,8 @@ _SHORTEST_CODE: Final = 6
 _IN_TOWN: Final = 8
 """How many digits a telephone number has without its area code."""
 _MOST_DIGITS: Final = 15
-"""How many digits a number may have to be stored as a number. Not all programs read longer ones in the same way (RFC
-8259, section 6)."""
+"""How many digits a number may have to be stored as a number. Not all JSON parsers read longer ones in the same way
+(RFC 8259, section 6)."""
 
 
 def as_meant(schema: Any, answer: Any) -> Any:
@@ -89,7 +89,7 @@ def accepts(schema: Mapping[str, Any], text: str) -> bool:
 
 def matches(pattern: str, text: str) -> bool:
     """Whether a text matches a pattern by the rules of ECMA-262, which JSON Schema uses (6.3.3). There, a final `$` is
-    the very end of the text, while in Python it is also the place before a last line break."""
+    the very end of the text, while in Python it is also the position before a last line break."""
     exact = pattern[:-1] + r"\Z" if pattern.endswith("$") and not pattern.endswith(r"\$") else pattern
     return re.search(exact, text) is not None
 

@@ -1,5 +1,5 @@
-"""The library for a department's own programs. With it, a program receives the events of the department's cases, calls
-the platform's API and answers requests for evidence.
+"""The client library (SDK) for a department's own systems. With it, a client receives the events of the department's
+cases, calls the platform's API and answers requests for evidence.
 
 Its commands are `onehall-subscribe`, `onehall-dead`, `onehall-trigger` and `onehall-answer`. The library needs only
 `contracts` and pika, the commands also need click, and `departments.answers` also needs joserfc.

@@ -42,10 +42,10 @@ def main(
 ) -> None:
     """Print a department's events until you stop the command. Each event is one line of JSON.
 
-    An event is acknowledged when its line is written. While the disk is full, it waits. An event that you asked for
-    again has the id of the replay in "replay".
+    An event is acknowledged when its line is written. While the disk is full, it waits. An event that you asked to
+    replay has the id of the replay in "replay".
 
-    You can also set all addresses in the environment. Then other users do not see them in the list of processes.
+    You can also set all URLs in the environment. Then other users do not see them in the list of processes.
     """
     require_one_package()
     logging.basicConfig(level=logging.INFO, stream=sys.stderr, format="%(asctime)s %(message)s")
@@ -64,7 +64,7 @@ def main(
         try:
             lines.write(_line(envelope, subscriber.replay))
         except BrokenPipeError:
-            # the program that read our output has ended. End without acknowledging this event, so that it is delivered
+            # the process that read our output has ended. End without acknowledging this event, so that it is delivered
             # again later
             raise SystemExit(1) from None
         if next(numbers) == limit:

@@ -1,6 +1,6 @@
 """Sends a department's answers to requests for evidence over the message broker.
 
-Only programs that answer such requests import this module, because it needs joserfc, which encrypts the answer.
+Only clients that answer such requests import this module, because it needs joserfc, which encrypts the answer.
 """
 
 from __future__ import annotations
@@ -36,8 +36,8 @@ class Answers:
     """Sends answers to requests for evidence in the name of a `department`, which may also be the code of an
     organisation.
 
-    A new connection to the broker is opened for each answer. An access token is used for all answers until it ends, so
-    answers can still be sent for some minutes while the server that issues tokens cannot be reached.
+    A new connection to the broker is opened for each answer. An access token is used for all answers until it expires,
+    so answers can still be sent for some minutes while the server that issues tokens cannot be reached.
     """
 
     def __init__(self, amqp_uri: str, department: str, credentials: ClientCredentials | None = None) -> None:
@@ -83,8 +83,8 @@ class Answers:
 
 
 def sealed(said: Mapping[str, Any], key: Any) -> str:
-    """Return the answer, encrypted with the key that the request for evidence contains. Raise `AnswerNotSendable` if it
-    cannot be encrypted."""
+    """Return the answer, encrypted as a JWE with the key that the request for evidence contains. Raise
+    `AnswerNotSendable` if it cannot be encrypted."""
     try:
         text = json.dumps(said, ensure_ascii=False)
         return jwe.encrypt_compact(_SEALING, text, ECKey.import_key(key), algorithms=list(_SEALING.values()))

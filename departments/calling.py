@@ -1,8 +1,9 @@
-"""Calls the platform's API with an access token, and renews the token before it ends.
+"""The HTTP client for the platform's API, with retries and pagination. It sends an access token, and renews it before
+it expires.
 
-This module needs only Python's own library. httpx2, which the platform uses, would bring seven packages into the
-environment of a department's program, which may need other versions of them. httpx2 reuses its connections, but that
-would save little, because such a program makes only a few calls for an event.
+This module needs only the standard library. httpx2, which the platform uses, would bring seven packages into the
+environment of a department's system, which may need other versions of them. httpx2 reuses its connections, but that
+would save little, because such a system makes only a few requests for an event.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ _PAUSES: Final = (0.5, 1.0, 2.0, 5.0)
 _UNAUTHORIZED: Final = 401
 _TOO_MANY: Final = 429
 _LATER: Final = frozenset({_TOO_MANY, 502, 503, 504})
-"""The HTTP status codes after which a call is repeated later. A proxy in front of the platform answers with 502 and 504
+"""The HTTP status codes after which a request is retried. A proxy in front of the platform responds with 502 and 504
 while the platform is restarted."""
 
 # how browsers write these characters when they send a file's name in a form (HTML, "multipart form data")
@@ -38,14 +39,14 @@ _IN_FORM: Final = str.maketrans({'"': "%22", "\r": "%0D", "\n": "%0A"})
 
 
 class Caller:
-    """Makes calls to the platform's API. Threads may share this object, because each call has a connection of its own.
+    """Sends requests to the platform's API. It is thread-safe, because each request has a connection of its own.
 
-    If the API does not answer, or asks to try again later, a call is repeated for `patience` seconds. Without an
-    `Idempotency-Key`, some calls are not repeated if the first one may already have taken effect: a `POST`, and every
-    call with `If-Match`.
+    If the API does not respond, or asks to try again later, a request is retried with backoff for `patience` seconds.
+    Without an `Idempotency-Key`, some requests are not retried if the first attempt may already have taken effect: a
+    `POST`, and every request with `If-Match`.
 
-    Each call raises `Problem` if the API refused it, `ApiUnreachable` if there was no answer, and `AccessRefused` if
-    this client gets no token.
+    Each request raises `Problem` if the API refused it, `ApiUnreachable` if there was no response, and `AccessRefused`
+    if this client gets no token.
     """
 
     def __init__(self, credentials: ClientCredentials | PersonToken, *, patience: float = 20) -> None:
@@ -63,10 +64,10 @@ class Caller:
         query: Mapping[str, Any] | None = None,
         headers: Mapping[str, str | None] | None = None,
     ) -> Any:
-        """Call any operation of the API, also one for which this library has no method. `path` is the part of the
-        address after `/api/v1`.
+        """Call any operation of the API, also one for which this library has no method. `path` is the part of the URL
+        after `/api/v1`.
 
-        Returns the JSON of the answer, or `None` if the answer has no body. Entries of `query` and `headers` whose
+        Returns the JSON of the response, or `None` if the response has no body. Entries of `query` and `headers` whose
         value is `None` are not sent.
         """
         # in English, because the texts of problems appear in the log beside the messages of this library
@@ -79,13 +80,13 @@ class Caller:
     def download(
         self, path: str, *, query: Mapping[str, Any] | None = None, headers: Mapping[str, str | None] | None = None
     ) -> bytes:
-        """Download a file and return its content. `path` is the part of the address after `/api/v1`."""
-        # do not ask for English here, because some files are written in the language that the call asks for
+        """Download a file and return its content. `path` is the part of the URL after `/api/v1`."""
+        # do not ask for English here, because some files are written in the language that the request asks for
         content: bytes = self._call("GET", self._address(path, query), None, _lowered(headers), _Answer.file)
         return content
 
     def pages(self, path: str, *, query: Mapping[str, Any] | None = None) -> Iterator[Any]:
-        """Yield the entries of a list that the API returns in pages. Each page is requested only when its entries are
+        """Yield the entries of a paginated list, following its cursor. Each page is requested only when its entries are
         needed."""
         asked = dict(query or {})
         while True:
@@ -125,8 +126,8 @@ class Caller:
     def _call(
         self, method: str, address: str, body: bytes | None, headers: dict[str, str], read: Callable[[_Answer], Any]
     ) -> Any:
-        # the platform knows a call by its key before it looks at the version. Without a key, a successful call with
-        # `If-Match` changes the version, so the same call would be refused the second time
+        # the platform recognises a request by its idempotency key before it checks the version. Without a key, a
+        # successful request with `If-Match` changes the version, so the same request would be refused the second time
         may_repeat = "idempotency-key" in headers or (method != "POST" and "if-match" not in headers)
         may_be_done = False
         ends_at = time.monotonic() + self._patience
@@ -151,7 +152,7 @@ class Caller:
             token = self._token.get()
             answer = self._answer(method, address, body, headers, token)
             if answer.status == _UNAUTHORIZED and (newer := self._token.get(refused=token)).value != token.value:
-                # the API may refuse a token before its end, because the platform can revoke tokens
+                # the API may refuse a token before it expires, because the platform can revoke tokens
                 answer = self._answer(method, address, body, headers, newer)
         except ProviderUnreachable as error:
             raise ApiUnreachable(str(error), may_be_done=False) from error
@@ -166,7 +167,7 @@ class Caller:
             with closing(self._server.connect(_CONNECT_SECONDS)) as connection:
                 connection.sock.settimeout(_ANSWER_SECONDS)
                 may_be_done = True
-                # a server that refuses a long body may answer and close the connection before all of it was sent
+                # a server that refuses a long body may respond and close the connection before all of it was sent
                 with suppress(ConnectionError, SSLEOFError):
                     connection.request(method, address, body, sent)
                 return _Answer(connection.getresponse(), self._issuer)
@@ -176,7 +177,7 @@ class Caller:
 
 
 class _Answer:
-    """The API's answer to one call. Its methods return the content, or raise `Problem` or `ApiUnreachable`."""
+    """The API's response to one request. Its methods return the content, or raise `Problem` or `ApiUnreachable`."""
 
     def __init__(self, response: HTTPResponse, issuer: str) -> None:
         self.status = response.status
@@ -220,13 +221,13 @@ class _Answer:
             with suppress(ValueError):
                 said = json.loads(self._body)
         if not isinstance(said, dict):
-            # this answer does not come from the platform, but from a proxy that cannot reach it. So a 404 does not mean
-            # that there is no such case
+            # this response does not come from the platform, but from a proxy that cannot reach it. So a 404 does not
+            # mean that there is no such case
             return Problem(self.status, {})
         return PROBLEMS.get(self.status, Problem)(self.status, said)
 
     def _is_of_another(self) -> ApiUnreachable:
-        """Return the error for an answer that does not come from the platform, but from another server. For example, a
+        """Return the error for a response that does not come from the platform, but from another server. For example, a
         proxy may show a page for maintenance or for signing in."""
         answer = f"HTTP status {self.status}, {self._type}"
         return ApiUnreachable(f"at {self._issuer} another server answers for the API ({answer}): check the proxy")

@@ -1,5 +1,5 @@
-"""Connects a department's program to the message broker. The program signs in with an account of the broker or with an
-access token."""
+"""Connects a department's client to the message broker (AMQP). The client authenticates with an account of the broker
+or with an access token."""
 
 from __future__ import annotations
 
@@ -16,8 +16,7 @@ from departments.credentials import THIS_MACHINE, AccessToken, ClientCredentials
 from departments.errors import AccessRefused, BrokerUnreachable, InvalidAddress
 
 _OTHER_FORM = "the broker's address must have the form amqp[s]://[user:password@]host:port/vhost"
-"""The error message for a broker's address that has a wrong form. It does not repeat the address, because the address
-may contain a password."""
+"""The error message for a malformed broker URL. It does not repeat the URL, because the URL may contain a password."""
 
 
 def parameters_of(amqp_uri: str, name: str, credentials: ClientCredentials | None) -> pika.URLParameters:
@@ -47,7 +46,7 @@ def parameters_of(amqp_uri: str, name: str, credentials: ClientCredentials | Non
 
 def user_of(parameters: pika.URLParameters) -> str:
     """Return the name of the account that signs in to the broker. It is empty if pika's credentials have no user name,
-    but credentials that come from an address always have one."""
+    but credentials that come from a URL always have one."""
     return str(getattr(parameters.credentials, "username", ""))
 
 
@@ -84,8 +83,8 @@ def close(connection: BlockingConnection) -> None:
     order.
 
     pika's own way to close would change the order. It cancels the consumers first, so the broker would give later
-    messages to the next program before it has the earlier ones back. pika also returns the messages that it has not yet
-    passed to the program before those that the program has had for longer.
+    messages to the next client before it has the earlier ones back. pika also returns the messages that it has not yet
+    passed to the application before those that the application has had for longer.
     """
     if connection.is_open:
         with suppress(exceptions.AMQPError):

@@ -1,8 +1,8 @@
 """Gets access tokens for the broker and for the API from the platform, by OAuth 2.0 client credentials.
 
-The request for a token follows RFC 6749, section 4.4. Its address is read from the platform's discovery document
-(OpenID Connect Discovery 1.0, section 4). A request for a token for the broker says so with the parameter `resource`
-(RFC 8707).
+The request for a token follows RFC 6749, section 4.4. Its URL is read from the platform's discovery document (OpenID
+Connect Discovery 1.0, section 4). A request for a token for the broker says so with the parameter `resource` (RFC
+8707).
 """
 
 from __future__ import annotations
@@ -69,8 +69,8 @@ class AccessToken:
 
 @dataclass(frozen=True, slots=True)
 class ClientCredentials:
-    """The id and the secret with which a department's program gets access tokens. `issuer` is the platform's address.
-    It must be the same as the address that the platform's discovery document gives."""
+    """The id and the secret with which a department's client gets access tokens. `issuer` is the platform's URL. It
+    must be the same as the URL that the platform's discovery document gives."""
 
     issuer: str
     client_id: str
@@ -82,7 +82,7 @@ class ClientCredentials:
     def fetch_token(self) -> AccessToken:
         """Request a new access token for the broker. This takes a few seconds at most.
 
-        Raises `ProviderUnreachable` if another try may help, otherwise `AccessRefused` or `InvalidAddress`.
+        Raises `ProviderUnreachable` if a retry may help, otherwise `AccessRefused` or `InvalidAddress`.
         """
         return self._fetch({"scope": SCOPE, "resource": RESOURCE})
 
@@ -93,7 +93,7 @@ class ClientCredentials:
 
     def _fetch(self, asked: dict[str, str]) -> AccessToken:
         endpoint = self._discover()
-        # measure the lifetime from before the request. The token is issued a little later, so it never ends before
+        # measure the lifetime from before the request. The token is issued a little later, so it never expires before
         # `ends_at`
         asked_at = time.monotonic()
         status, answer = self._ask(
@@ -119,12 +119,12 @@ class ClientCredentials:
             raise ProviderUnreachable(
                 f"no provider answers at {self.issuer} (HTTP status {status}): check the issuer's address"
             )
-        # the document must give the same address that we asked (OpenID Connect Discovery, section 4.3). Otherwise
+        # the document must give the same URL that we requested (OpenID Connect Discovery, section 4.3). Otherwise
         # another server could pretend to be the platform. Only a slash at the end may differ
         named = str(document.get("issuer"))
         if named.rstrip("/") != self.issuer.rstrip("/"):
-            # the address comes from an unknown server. `repr` keeps it on one line, and writes control characters as
-            # text, so that they cannot affect the terminal
+            # the URL comes from an unknown server. `repr` keeps it on one line, and writes control characters as text,
+            # so that they cannot affect the terminal
             raise InvalidAddress(
                 f"the provider at {self.issuer} gives {named[:_LONGEST_NAMED]!r} as its own address: check the issuer"
             )
@@ -137,8 +137,8 @@ class ClientCredentials:
     def _ask(
         self, address: str, body: str | None = None, headers: dict[str, str] | None = None
     ) -> tuple[int, dict[str, Any]]:
-        """Send an HTTP request, and return the status and the JSON object of the answer. The object is empty if the
-        answer's body is not a JSON object. Redirects are not followed."""
+        """Send an HTTP request, and return the status and the JSON object of the response. The object is empty if the
+        response's body is not a JSON object. Redirects are not followed."""
         try:
             status, content = _exchange(address, body, headers or {})
         except (OSError, HTTPException) as error:
@@ -165,10 +165,10 @@ class ClientCredentials:
 
 @dataclass(frozen=True, slots=True)
 class PersonToken:
-    """The access token of a person who has signed in to the department's program. Calls with it are made in this
+    """The access token of a person who has signed in to the department's application. Requests with it are made in this
     person's name.
 
-    This library does not renew the token. The program does that, because it signs people in.
+    This library does not renew the token. The application does that, because it signs people in.
     """
 
     issuer: str
@@ -182,8 +182,8 @@ class PersonToken:
 
 
 class KeptToken:
-    """Keeps an access token, and replaces it before it ends. While no new token can be fetched, the old one is used
-    until its end. Threads may share this object."""
+    """A thread-safe cache for an access token, which replaces it before it expires. While no new token can be fetched,
+    the old one is used until it expires."""
 
     def __init__(self, fetch: Callable[[], AccessToken]) -> None:
         self._fetch = fetch
@@ -192,7 +192,7 @@ class KeptToken:
         self._lock = threading.Lock()
 
     def get(self, refused: AccessToken | None = None) -> AccessToken:
-        """Return the access token. If it has ended, or if it is the one in `refused` that a server no longer accepts,
+        """Return the access token. If it has expired, or if it is the one in `refused` that a server no longer accepts,
         return a new one. Raises the same errors as `ClientCredentials.fetch_token`."""
         with self._lock:
             token = None if self._token is refused else self._token
@@ -207,8 +207,8 @@ class KeptToken:
 
 
 def _require_safe(what: str, address: str) -> None:
-    """Raise `InvalidAddress` if the client's secret must not be sent to this address. It may only be sent over TLS, or
-    within this machine (RFC 6749, section 3.2). `what` names the address in the error's text."""
+    """Raise `InvalidAddress` if the client's secret must not be sent to this URL. It may only be sent over TLS, or
+    within this machine (RFC 6749, section 3.2). `what` names the URL in the error's text."""
     try:
         parts = urlsplit(address)
         host, _ = parts.hostname, parts.port

@@ -1,5 +1,5 @@
-"""The command `onehall-dead`. It lists dead events, which a department's program could not handle. It also puts them
-back into their queue or deletes them."""
+"""The command `onehall-dead`. It lists dead letters, the events that a department's subscriber could not handle. It
+also redrives them (puts them back into their queue) or deletes them."""
 
 from __future__ import annotations
 
@@ -126,8 +126,8 @@ def _settle(
 def _read(amqp_uri: str, credentials: ClientCredentials, queue: str) -> list[tuple[bytes, str | None]]:
     """Return the dead events of the queue as a list of (body, replay id). They stay in the queue.
 
-    The replay id is None unless the event was sent again at the department's request. All events go back to the queue
-    before this function returns, because the platform cannot put back or delete events that a program has taken.
+    The replay id is None unless the event was replayed at the department's request. All events go back to the queue
+    before this function returns, because the platform cannot put back or delete events that a consumer has taken.
     """
     connection = connect(parameters_of(amqp_uri, f"onehall-dead {queue}", credentials), credentials.fetch_token())
     try:

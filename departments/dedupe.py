@@ -1,7 +1,7 @@
-"""Remembers which events a department's program has handled, so that it handles each event once.
+"""Deduplication: remembers which events a department's subscriber has handled, so that it handles each event once.
 
 An event may be delivered again. It is the same event if `source` and `id` are the same, as CloudEvents says. Another
-subscription gets the same event as well, and its program has to handle it, too. So each queue has its own part of a
+subscription gets the same event as well, and its subscriber has to handle it, too. So each queue has its own part of a
 record (`for_queue`).
 """
 
@@ -18,17 +18,17 @@ from typing import Protocol
 from departments.errors import FileNotUsable
 
 DEAD = ".dead"
-"""How the name of a queue of dead letters ends."""
+"""The suffix of the name of a dead-letter queue."""
 
 
 class Dedupe(Protocol):
-    """The interface of a record of handled events. `Subscriber` calls `contains` before a handler runs, and `add` after
-    it.
+    """The interface of a deduplication store, a record of handled events. `Subscriber` calls `contains` before a
+    handler runs, and `add` after it.
 
     `event_id` is the event's id. If the department has asked for a replay, which sends past events again, it is
     `<replay>/<id>`.
 
-    If a program dies after the handler and before `add`, it handles this one event twice. To prevent that, write
+    If a process dies after the handler and before `add`, it handles this one event twice. To prevent that, write
     `source` and `id` in the handler's own database transaction, into a table with a unique key on both.
 
     Use one record for each subscription. If several share it, it also needs a method `for_queue(queue)`, which returns
@@ -90,7 +90,7 @@ class SqliteDedupe:
     it.
 
     The file's folder is made if it is missing. Raises `FileNotUsable` if the file cannot be opened. Only the thread
-    that calls `Subscriber.run` may use this object. `now` returns seconds since 1970.
+    that calls `Subscriber.run` may use this object. `now` returns a Unix timestamp.
     """
 
     _PRUNE_EVERY = 10_000
@@ -135,7 +135,7 @@ class SqliteDedupe:
     def _open(path: Path) -> sqlite3.Connection:
         path.parent.mkdir(parents=True, exist_ok=True)
         connection = sqlite3.connect(path, isolation_level=None)
-        # NORMAL does not wait for the disk after each event. If the program is killed, nothing is lost. After a power
+        # NORMAL does not wait for the disk after each event. If the process is killed, nothing is lost. After a power
         # cut, the last few events may be missing here, and are then handled a second time
         connection.execute("PRAGMA journal_mode = WAL")
         connection.execute("PRAGMA synchronous = NORMAL")

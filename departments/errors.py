@@ -1,4 +1,4 @@
-"""The errors of this library. They say why a department's program cannot read its events, call the API or send an
+"""The errors of this library. They say why a department's client cannot read its events, call the API or send an
 answer, and why an event has to wait."""
 
 from __future__ import annotations
@@ -16,25 +16,25 @@ class TryLater(Exception):
     """A handler raises this error when it cannot handle an event now, because something that it needs does not work,
     such as its database. It may also raise another error `from` this one.
 
-    The event and all later ones wait, and the event is tried again. This does not count as one of its attempts.
+    The event and all later ones wait, and the event is retried. This does not count as one of its attempts.
     """
 
 
 class InvalidAddress(BusError):
-    """An address has a wrong form, or the server at this address says that its own address is another one."""
+    """A URL is malformed, or the server at this URL says that its own URL is another one."""
 
 
 class BrokerUnreachable(BusError, TryLater):
-    """The message broker does not answer, or broke off the connection."""
+    """The message broker does not respond, or broke off the connection."""
 
 
 class ProviderUnreachable(BusError, TryLater):
-    """The platform gives no access token at the moment: it does not answer, or its answer cannot be read."""
+    """The platform gives no access token at the moment: it does not respond, or its response cannot be read."""
 
 
 class AccessRefused(BusError):
-    """The broker or the platform refused to let this program in. The account or client may be unknown, its secret
-    wrong, or it may have no right to the queue or the broker's virtual host."""
+    """The broker or the platform refused to let this client in. The account or client may be unknown, its secret wrong,
+    or it may have no right to the queue or the broker's virtual host."""
 
 
 class QueueNotFound(BusError):
@@ -51,9 +51,9 @@ class AnswerNotSendable(BusError):
 
 
 class ApiUnreachable(BusError, TryLater):
-    """The API gives no answer at the moment: it cannot be reached, or it asks to try again later.
+    """The API does not respond at the moment: it cannot be reached, or it asks to try again later.
 
-    If `may_be_done` is true, the call may have taken effect although there was no answer.
+    If `may_be_done` is true, the request may have taken effect although there was no response.
     """
 
     def __init__(self, message: str, *, may_be_done: bool = True, retry_after: float = 0) -> None:
@@ -63,11 +63,10 @@ class ApiUnreachable(BusError, TryLater):
 
 
 class Problem(BusError):
-    """The API refused a call. The attributes say why, with the members of its answer (problem details, RFC 9457).
+    """The API refused a request. The attributes say why, with the members of its response (problem details, RFC 9457).
 
-    `type` names the reason for programs, `title` and `detail` explain it for people. `errors` lists what is wrong in
-    the data that was sent. `members` has the whole answer, which may contain more, such as the `limit` that was
-    reached.
+    `type` names the reason for code, `title` and `detail` explain it for people. `errors` lists what is wrong in the
+    data that was sent. `members` has the whole response, which may contain more, such as the `limit` that was reached.
     """
 
     def __init__(self, status: int, members: Mapping[str, Any]) -> None:
@@ -85,16 +84,16 @@ class Problem(BusError):
 
 
 class NotPermitted(Problem):
-    """The API did not accept the access token (401), or its owner may not make this call (403)."""
+    """The API did not accept the access token (401), or its owner may not make this request (403)."""
 
 
 class NotFound(Problem):
-    """What the call asks for does not exist, or this caller may not know that it exists (404)."""
+    """What the request asks for does not exist, or this caller may not know that it exists (404)."""
 
 
 class Conflict(Problem):
-    """The call does not fit the present state of the data (409), or the data has changed since it was read (412)."""
+    """The request does not fit the present state of the data (409), or the data has changed since it was read (412)."""
 
 
 PROBLEMS = {401: NotPermitted, 403: NotPermitted, 404: NotFound, 409: Conflict, 412: Conflict}
-"""The class of error for each HTTP status code of a refused call. For all other codes it is `Problem` itself."""
+"""The class of error for each HTTP status code of a refused request. For all other codes it is `Problem` itself."""

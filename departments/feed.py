@@ -1,8 +1,8 @@
-"""Reads the messages of one queue, and connects to the broker again when the connection is lost.
+"""Consumes the messages of one queue, and reconnects to the broker when the connection is lost.
 
-A connection of pika answers the broker's heartbeats only while a thread works on it. So the connection has its own
-thread, and the broker does not close it even if a handler takes minutes. The handler runs in the program's thread,
-which asks for the messages and also has the program's database connections. That thread never uses the connection
+A connection of pika responds to the broker's heartbeats only while a thread works on it. So the connection has its own
+thread, and the broker does not close it even if a handler takes minutes. The handler runs in the application's thread,
+which asks for the messages and also has the application's database connections. That thread never uses the connection
 itself: it passes its calls to the connection's thread with `add_callback_threadsafe`.
 """
 
@@ -30,8 +30,9 @@ _LOG = logging.getLogger(__name__)
 _TURN_SECONDS = 1.0
 _RECONNECT_SECONDS = (0.2, 1.0, 2.0, 5.0)
 _REFUSED_SECONDS = (1.0, 5.0, 15.0, 60.0)
-"""The pauses between tries to connect after the broker has refused access. The first ones are short, because a broker
-that is still starting may also refuse. Later ones are long, because a person may have to give the access first."""
+"""The backoff between attempts to connect after the broker has refused access. The first delays are short, because a
+broker that is still starting may also refuse. Later ones are long, because a person may have to give the access
+first."""
 _ACCESS_REFUSED, _NOT_FOUND = 403, 404
 
 
@@ -39,9 +40,9 @@ _ACCESS_REFUSED, _NOT_FOUND = 403, 404
 class Delivery:
     """One message that is not yet acknowledged, and the channel that delivered it.
 
-    `replay` is set if the department has asked to get past events again, and is the id of that request. `is_suspicious`
-    is true if the broker has delivered the message often without an acknowledgement. `prefetch` is how many messages
-    the channel may have at once. `taken_back` is set when the messages of the channel return to the queue.
+    `replay` is set if the department has asked for a replay, and is the id of that request. `is_suspicious` is true if
+    the broker has delivered the message often without an acknowledgement. `prefetch` is how many messages the channel
+    may have at once. `taken_back` is set when the messages of the channel are requeued.
     """
 
     channel: BlockingChannel
@@ -54,8 +55,8 @@ class Delivery:
 
     @property
     def is_current(self) -> bool:
-        """Whether this program may still acknowledge the message. If not, the broker delivers the message again, maybe
-        to another program."""
+        """Whether this consumer may still acknowledge the message. If not, the broker delivers the message again, maybe
+        to another consumer."""
         return bool(self.channel.is_open) and not self.taken_back.is_set()
 
 
@@ -188,8 +189,8 @@ class Feed:
             _LOG.warning("lost the connection to %s (%s); connecting again", self._queue, reason)
 
     def _reconnect(self) -> BlockingChannel | None:
-        """Try to connect, with longer and longer pauses, until it works or until `close` is called. Return the new
-        channel, or None after `close`. Each reason for a failure is logged only once in a row."""
+        """Try to connect, with backoff, until it works or until `close` is called. Return the new channel, or None
+        after `close`. Each reason for a failure is logged only once in a row."""
         pause, failures, told = _RECONNECT_SECONDS[0], 0, ""
         while not self._closing.wait(pause):
             try:
@@ -213,7 +214,7 @@ class Feed:
         try:
             channel = connection.channel()
             # do not connect first with a second consumer and then end the old one: between the two, the queue may begin
-            # to deliver to another program
+            # to deliver to another client
             prefetch = self._prefetch
             channel.basic_qos(prefetch_count=prefetch)
             # from version 4.3 on, RabbitMQ leaves the channel open if a message was not acknowledged in time. It

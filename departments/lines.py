@@ -1,4 +1,4 @@
-"""Writes lines of JSON to a file or a pipe. Each line is written completely or not at all."""
+"""Writes JSON Lines to a file or a pipe. Each line is written completely or not at all."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Lines:
     def write(self, line: str) -> None:
         """Write one line completely. Raise `OSError` if this was not possible."""
         if self._is_new:
-            # do this only when the first event has arrived. Until then, another program may read the queue and write to
+            # do this only when the first event has arrived. Until then, another process may read the queue and write to
             # the same file
             with suppress(OSError):
                 self._repair()
@@ -46,8 +46,8 @@ class Lines:
         self._has_begun = False
 
     def _repair(self) -> None:
-        """Remove an unfinished line at the end of the file, which a killed program may have left. Its event is
-        delivered again, because the program did not acknowledge it."""
+        """Remove an unfinished line at the end of the file, which a killed process may have left. Its event is
+        delivered again, because the process did not acknowledge it."""
         descriptor = self._file.fileno()
         if not stat.S_ISREG(os.fstat(descriptor).st_mode):
             return
@@ -60,7 +60,7 @@ class Lines:
 
     def _remove(self, count: int) -> bool:
         """Remove the last `count` bytes of the file, and return whether they were removed. They are not removed if
-        another program has written behind them, or if this is no regular file."""
+        another process has written behind them, or if this is no regular file."""
         with suppress(OSError):
             end = self._file.tell()
             if os.fstat(self._file.fileno()).st_size == end:

@@ -1,4 +1,4 @@
-"""The command-line options that the commands of this library share: the broker's address, and how to sign in."""
+"""The command-line options that the commands of this library share: the broker's URL, and the credentials."""
 
 from __future__ import annotations
 
@@ -80,7 +80,7 @@ def said_by(command: str, subscription: str) -> Iterator[None]:
 
 
 def at_the_api(command: Callable[..., Any]) -> Callable[..., Any]:
-    """Add the options for signing in to the API to a command. The broker's address is not among them, because such a
+    """Add the options for signing in to the API to a command. The broker's URL is not among them, because such a
     command does not use the broker."""
     for option in reversed(_OPTIONS[1:]):
         command = option(command)

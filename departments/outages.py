@@ -9,8 +9,8 @@ import sqlite3
 from departments.errors import TryLater
 
 _OF_DISKS = frozenset(
-    # in this order: the disk is full, the user's share of it is full, the file is larger than a process may write, the
-    # disk is read-only, or it does not answer
+    # in this order: the disk is full, the user's quota is used up, the file is larger than a process may write, the
+    # disk is read-only, or it does not respond
     (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EROFS, errno.EIO)
 )
 _OF_SQLITE = frozenset((sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY))
@@ -36,8 +36,8 @@ def is_outage(error: BaseException | None) -> bool:
 
 
 def reason_of(outage: BaseException) -> str:
-    """Return one line with the error and the error that first caused it. A handler may report a mistake in its own code
-    as an outage, and only the first error shows that."""
+    """Return one line with the error and the error that first caused it. A handler may report a bug in its own code as
+    an outage, and only the first error shows that."""
     reason, cause = " ".join(str(outage).split()) or type(outage).__name__, outage
     while (found := cause.__cause__ or (None if cause.__suppress_context__ else cause.__context__)) is not None:
         cause = found

@@ -1,9 +1,9 @@
-"""Renews the access token of a connection to the broker before it ends. The messages that were delivered stay
+"""Renews the access token of a connection to the broker before it expires. The messages that were delivered stay
 delivered.
 
-The platform closes connections whose token has ended, but the broker does not tell it which connections have a new
-token. The platform can only see the broker's consumers. The broker refuses a new consumer if the token has ended, so a
-consumer that was started after the renewal proves that there is a new token.
+The platform closes connections whose token has expired, but the broker does not tell it which connections have a new
+token. The platform can only see the broker's consumers. The broker refuses a new consumer if the token has expired, so
+a consumer that was started after the renewal proves that there is a new token.
 
 So each renewal also starts a new consumer, on the same channel. It gets no messages, because the queue delivers to one
 consumer at a time, and the first consumer is still there.

@@ -1,12 +1,13 @@
-"""A small case system of a department. Copy it, and put your own database and pages in the place of its tables and
-commands. `docs/integrate/case-system.md` tells how to try it.
+"""An example: a small case system of a department. Copy it, and put your own database and pages in the place of its
+tables and commands. `docs/integrate/case-system.md` explains how to try it.
 
 It may be killed at any moment, and so may the platform. Nothing is lost or done twice, because of three rules:
 
 1. An event only says that a case has changed. `take` reads the case as it is now, so an event may come late or twice.
-2. A decision of an official is a row of our own table before the platform hears of it.
-3. `send` repeats the calls for this row until they are answered. Each call has a key, by which the platform knows it.
-   A note or file keeps its key if the official has to decide again, because it may have arrived before the refusal.
+2. A decision of an official is a row of our own table (an outbox) before it is sent to the platform.
+3. `send` retries the requests for this row until they get a response. Each request has an idempotency key, by which the
+   platform recognises it. A note or file keeps its key if the official has to decide again, because it may have arrived
+   before the refusal.
 """
 
 from __future__ import annotations
@@ -73,7 +74,7 @@ def switch_to_wal(database: sqlite3.Connection) -> bool:
 
 
 def take(database: sqlite3.Connection, api: Api, event: Envelope) -> None:
-    """Save the case of an event as it is now. If the API is away, this raises an error, and the event waits."""
+    """Save the case of an event as it is now. If the API is down, this raises an error, and the event waits."""
     if not isinstance(event.data, CaseEvent):
         return
     number = event.data.number
@@ -139,8 +140,8 @@ def decide(
 
 
 def key_of(database: sqlite3.Connection, decision: sqlite3.Row, part: str, *columns: str) -> str:
-    """Return the key for the note or the file of a decision. If a refused decision had the same content in these
-    columns, this is the key from then, so the platform does not save it twice."""
+    """Return the idempotency key for the note or the file of a decision. If a refused decision had the same content in
+    these columns, this is the key from then, so the platform does not save it twice."""
     content = hashlib.sha256(repr([part, *(decision[column] for column in columns)]).encode()).hexdigest()
     row = [decision["number"], content]
     with database:
@@ -149,7 +150,7 @@ def key_of(database: sqlite3.Connection, decision: sqlite3.Row, part: str, *colu
 
 
 def send(database: sqlite3.Connection, api: Api) -> bool:
-    """Tell the platform the next decision. Return whether another one may follow at once."""
+    """Send the next decision to the platform. Return whether another one may follow at once."""
     decision = database.execute(
         "SELECT * FROM decisions LEFT JOIN details USING (number) ORDER BY tries, decisions.rowid LIMIT 1"
     ).fetchone()
@@ -180,7 +181,7 @@ def send(database: sqlite3.Connection, api: Api) -> bool:
 
 
 def tell(api: Api, decision: sqlite3.Row, note_key: str | None = None, file_key: str | None = None) -> Case:
-    """Make the calls for a decision. Some of them may have been made already."""
+    """Make the API requests for a decision. Some of them may have been made already."""
     number, key = decision["number"], decision["key"]
     official: Official = {"id": decision["staff_number"], "name": decision["name"]}
     if decision["note"]:
@@ -243,7 +244,7 @@ def run(amqp_uri: str, issuer: str | None, client_id: str | None, client_secret_
 
 
 def receive(amqp_uri: str, credentials: ClientCredentials) -> None:
-    """Take the cases of this system until the program is stopped."""
+    """Take the cases of this system until the process is stopped."""
     database, api = open_database(), Api(credentials)
     subscription = api.create_subscription({"name": SUBSCRIPTION})
     while subscription["status"] == "starting":
@@ -251,7 +252,7 @@ def receive(amqp_uri: str, credentials: ClientCredentials) -> None:
         subscription = api.get_subscription(SUBSCRIPTION)
     # those that it got while there was no subscription
     save_open_cases(database, api)
-    # events of our own acts are no news
+    # skip the events of our own actions
     subscriber = Subscriber(amqp_uri, str(subscription["queue"]), tries=None, credentials=credentials, skip_own=True)
     subscriber.run(partial(take, database, api))
 

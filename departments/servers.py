@@ -11,20 +11,20 @@ from contracts.proxies import proxy_for
 
 
 class Server:
-    """The platform's server at `address`. Threads may share this object, because each connection is a new one."""
+    """The platform's server at the URL `address`. It is thread-safe, because each connection is a new one."""
 
     def __init__(self, address: str) -> None:
         self._address = address
         self._parts = urlsplit(address)
-        # load the certificates of the authorities only once, because this takes longer than a call
+        # load the CA certificates only once, because this takes longer than a request
         self._authorities = system_authorities() if self._parts.scheme == "https" else None
         self._proxy: SplitResult | None = None
         """The proxy, if the last connection needed it, otherwise None. It is tried first the next time, because waiting
-        for a direct connection would take seconds before each call."""
+        for a direct connection would take seconds before each request."""
 
     def connect(self, seconds: float) -> HTTPConnection:
-        """Connect to the server directly. If that fails, connect through the proxy. Each try takes `seconds` at most.
-        Raise `OSError` if there is no connection."""
+        """Connect to the server directly. If that fails, connect through the proxy. Each attempt takes `seconds` at
+        most. Raise `OSError` if there is no connection."""
         proxy = self._proxy
         if proxy is None:
             connection = self._connection(self._parts, seconds)

@@ -1,5 +1,5 @@
-"""The class `Subscriber`, with which a department's program receives its events. It passes each event of a queue to a
-function once, in the order of each case."""
+"""The event consumer `Subscriber`, with which a department's client receives its events. It passes each event of a
+queue to a function once, in the order of each case."""
 
 from __future__ import annotations
 
@@ -26,31 +26,31 @@ ResultT = TypeVar("ResultT")
 
 
 class Subscriber:
-    """Reads the events of one queue, and passes each one to a function, the handler. Only one program at a time gets
+    """Reads the events of one queue, and passes each one to a function, the handler. Only one subscriber at a time gets
     events from a queue. A second one has to wait until the first one has ended.
 
     `run(handler)` calls the handler in the calling thread, one event at a time, and acknowledges each event afterwards.
     The connection to the broker has its own thread, so it stays open however long a handler takes. If it is lost, the
     subscriber connects again.
 
-    If a handler raises an error, it gets the same event again after each of the pauses in `retry_seconds` (the last one
+    If a handler raises an error, the event is retried after each of the backoff delays in `retry_seconds` (the last one
     repeats). Later events wait, so the order of a case is kept. After `tries` attempts the event goes to the
-    dead-letter queue, and the next one is handled. With `tries=None` the subscriber never gives up. A message that is
+    dead-letter queue, and the next one is handled. With `tries=None` the subscriber retries for ever. A message that is
     not an event goes to the dead-letter queue at once.
 
-    Some errors are no fault of the event, because something that the handler needs does not work. These are `TryLater`,
-    the error of a full disk, and errors that were raised from them. After such an error the event waits for the same
-    pauses, but the attempt does not count.
+    Some errors are not caused by the event: a dependency of the handler is down. These are `TryLater`, the error of a
+    full disk, and errors that were raised from them. After such an error the event waits for the same delays, but the
+    attempt does not count.
 
     With `credentials` the subscriber signs in with access tokens and renews them in time, so `amqp_uri` must not
     contain an account.
 
     With `skip_own`, events that this client has caused itself are acknowledged without calling the handler. So a system
-    that works on cases does not treat its own actions as news. In a replay the handler still gets them, because whoever
-    asks for a replay has lost data.
+    that works on cases does not react to its own actions. In a replay the handler still gets them, because whoever asks
+    for a replay has lost data.
 
     After SIGTERM or SIGINT the handler finishes, its event is acknowledged, and `run` returns. A second signal ends the
-    program at once.
+    process at once.
     """
 
     def __init__(
@@ -69,7 +69,7 @@ class Subscriber:
             raise ValueError("skip_own needs credentials: they say who this program is")
         self._own = credentials.client_id if skip_own and credentials else None
         self._feed = Feed(amqp_uri, queue, prefetch, credentials)
-        # a program may also read a dead-letter queue. If it gives up an event there, the event is lost, because a
+        # a subscriber may also read a dead-letter queue. If it rejects an event there, the event is lost, because a
         # dead-letter queue has no dead-letter queue of its own
         self._queue = queue
         own = f"--subscription {queue.rpartition('.')[2]}"
@@ -116,7 +116,7 @@ class Subscriber:
             self._feed.acknowledge(delivery)
             return
         key = envelope.id if delivery.replay is None else f"{delivery.replay}/{envelope.id}"
-        # turn the answer of `contains` into a bool. A department's own `Dedupe` may return anything, also None, but
+        # turn the result of `contains` into a bool. A department's own `Dedupe` may return anything, also None, but
         # None means here that the subscriber was stopped
         is_known = self._outlast(envelope, lambda: bool(self._dedupe.contains(envelope.source, key)))
         if is_known:
@@ -194,10 +194,10 @@ class Subscriber:
 
 @contextmanager
 def _signals(stop: Callable[[], None]) -> Iterator[None]:
-    """While this context is open, the first SIGTERM or SIGINT calls `stop`, and the second one ends the program.
+    """While this context is open, the first SIGTERM or SIGINT calls `stop`, and the second one ends the process.
 
     This only works in the main thread, because Python lets no other thread set signal handlers. In another thread, the
-    program must call `stop` itself.
+    application must call `stop` itself.
     """
     if threading.current_thread() is not threading.main_thread():
         yield

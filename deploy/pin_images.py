@@ -50,7 +50,7 @@ def ask_docker(tag: str) -> str:
 
 
 def pin(root: Path, digest_of: Callable[[str], str] = ask_docker) -> dict[str, str]:
-    """Write the present digest behind every tag. Return the digests that are new, by their tags. If one of them is not
+    """Write the current digest behind every tag. Return the digests that are new, by their tags. If one of them is not
     known, raise `Unanswered` and change nothing."""
     texts = {root / name: (root / name).read_text() for name in FILES}
     images = {found["tag"]: found["digest"] for text in texts.values() for found in _IMAGE.finditer(text)}

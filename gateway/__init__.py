@@ -1,5 +1,5 @@
-"""The gateway: the only way into the platform from outside. It has the REST API, the pages and the OAuth endpoints. It
-keeps no data, but calls the services (RPC) and passes their answers on."""
+"""The API gateway: the only way into the platform from outside. It serves the REST API, the pages and the OAuth
+endpoints. It stores no data, but calls the services (RPC) and passes their responses on."""
 
 from gateway.http import path_converters
 

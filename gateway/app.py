@@ -1,4 +1,5 @@
-"""Builds the FastAPI application. Its settings and the connection to the services are arguments."""
+"""The application factory: builds the FastAPI application. Its settings and the RPC client for the services are
+arguments."""
 
 from __future__ import annotations
 
@@ -130,8 +131,8 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.file_parts = store, scanner
     app.state.made_pictures = MadePictures()
     app.state.endpoints = Endpoints(Resolver(), settings.webhook_networks, plain_at_loopback=not settings.is_production)
-    # everybody can make the platform send notifications to an address that their browser names, so in production this
-    # address must not be in a private network
+    # SSRF protection: everybody can make the platform send push notifications to a URL that their browser names, so in
+    # production this URL must not be in a private network
     app.state.push_services = Endpoints(Resolver(), () if settings.is_production else settings.webhook_networks)
     app.state.cookies = Cookies(settings)
     former = settings.other_cookie_key.get_secret_value() if settings.other_cookie_key else None

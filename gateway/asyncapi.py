@@ -1,4 +1,4 @@
-"""Serves the AsyncAPI document, which describes the events to other programs. The OpenAPI document is in
+"""Serves the AsyncAPI document, which describes the events to subscribers. The OpenAPI document is in
 `gateway.openapi`."""
 
 from __future__ import annotations

@@ -1,4 +1,5 @@
-"""A cache that keeps answers for some seconds. It is for answers that may be slightly old without doing harm."""
+"""An in-memory TTL cache that holds values for some seconds. It is for values that may be slightly stale without doing
+harm."""
 
 from __future__ import annotations
 

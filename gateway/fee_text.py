@@ -1,4 +1,4 @@
-"""The fee of a service item in words."""
+"""Formats the fee of a service item as text in the reader's language."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Answers whether the process is alive and whether it can do its work. Also shows its metrics and its status."""
+"""Health check endpoints: the liveness and readiness probes. Also serves the process's metrics and its status."""
 
 from __future__ import annotations
 

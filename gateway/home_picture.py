@@ -16,7 +16,7 @@ MEDIA_TYPES: Final = {
     ".webp": "image/webp",
 }
 MOST_BYTES: Final = 100_000
-"""The most bytes of the picture. The limit is low, because people open the home page on old phones and slow
+"""The maximum size of the picture in bytes. The limit is low, because people open the home page on old phones and slow
 connections."""
 
 
@@ -43,6 +43,6 @@ class PlacePicture:
 
     @property
     def address(self) -> str:
-        """The path at which browsers load the picture. It contains a hash of the content, so that browsers may keep the
+        """The URL at which browsers load the picture. It contains a hash of the content, so that browsers may cache the
         picture and still notice a new one."""
         return f"/place-picture?v={hashlib.sha256(self.content).hexdigest()[:12]}"

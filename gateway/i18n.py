@@ -1,5 +1,5 @@
-"""The three languages of the pages. This module finds out which one a reader wants, and has all sentences in each of
-them (`locales/<language>/*.po`)."""
+"""Internationalisation (i18n) for the three languages of the pages: language negotiation, gettext message catalogues
+(`locales/<language>/*.po`), and localised dates and names."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def first_spoken(ui_locales: str) -> str | None:
     """Return the first of our languages in `ui_locales`, a list in order of preference (OpenID Connect Core, section
     3.1.2.1).
 
-    Some programs write tags as their own platform does: `zh_TW`.
+    Some clients write tags as their own platform does: `zh_TW`.
     """
     languages = (_language_of(tag.lower().replace("_", "-")) for tag in ui_locales.split())
     return next((language for language in languages if language), None)
@@ -78,14 +78,14 @@ def _language_of(tag: str) -> str | None:
 
 @lru_cache(maxsize=10_000)
 def _written_day(day: date, length: Literal["medium", "long", "full"], locale: Locale) -> str:
-    """Return a date in words. Lists have the same few days again and again, and Babel reads its pattern at each
+    """Return a formatted date. Lists have the same few days again and again, and Babel parses its pattern at each
     call."""
     return format_date(day, length, locale=locale)
 
 
 class Catalogue:
-    """All sentences of one language, by their keys. Call it with a key to get the sentence. A missing key raises an
-    error, and a test finds it."""
+    """The message catalogue of one language. Call it with a key to get the translation. A missing key raises an error,
+    and a test finds it."""
 
     def __init__(self, language: str) -> None:
         self.language = language
@@ -93,8 +93,8 @@ class Catalogue:
 
     @cached_property
     def _sentences(self) -> dict[str, str]:
-        """The sentences by their keys. They are read only when one is needed: the command line needs none, and would
-        wait for them at each call."""
+        """The messages by their keys. They are loaded lazily: the command line needs none, and would wait for them on
+        every run."""
         sentences: dict[str, str] = {}
         for path in sorted((_FOLDER / self.language).glob("*.po")):
             with path.open("rb") as file:
@@ -146,8 +146,8 @@ class Catalogue:
         return format_time(datetime.fromisoformat(iso).astimezone(zone), "short", locale=self._locale)
 
     def place(self, zone: str) -> str:
-        """Return the name of the city after which a time zone is named. CLDR has some of these cities only under a
-        former name of their zone."""
+        """Return the name of the city after which a time zone is named. CLDR has some of these cities only under an
+        earlier name of their zone."""
         cities = self._locale.time_zones
         names = [zone, *(old for old, new in get_global("zone_aliases").items() if new == zone)]
         if city := next((cities[name]["city"] for name in names if "city" in cities.get(name, {})), None):
@@ -173,7 +173,7 @@ class Catalogue:
         return name.encode("gb18030" if self.language == "zh-Hans" else "big5hkscs", "replace")
 
     def day(self, iso: str) -> str:
-        """Return a date in words. A date is the same in every time zone."""
+        """Return a localised date. A date is the same in every time zone."""
         return _written_day(date.fromisoformat(iso), "long", self._locale)
 
     def last_day(self, iso: str) -> str:
@@ -181,7 +181,7 @@ class Catalogue:
         return _written_day(date.fromisoformat(iso), "full", self._locale)
 
     def month(self, iso: str) -> str:
-        """Return a month such as `2026-11` in words."""
+        """Return a month such as `2026-11`, localised."""
         return format_skeleton("yMMMM", date.fromisoformat(f"{iso}-01"), locale=self._locale)
 
 
@@ -189,7 +189,7 @@ CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 
 
 def read_sentences() -> None:
-    """Read the sentences of all languages now. The gateway does this when it starts, so that its first visitor does not
-    wait, and a wrong file stops the start."""
+    """Load the message catalogues of all languages now. The gateway does this when it starts, so that its first visitor
+    does not wait, and an invalid file stops the start."""
     for catalogue in CATALOGUES.values():
         _ = catalogue.keys

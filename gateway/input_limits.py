@@ -1,14 +1,14 @@
-"""Limits of what people may write and upload. `cases` and `rating` check the same limits, and the pages state them
-beforehand."""
+"""Size limits for what people may write and upload. `cases` and `rating` check the same limits, and the pages state
+them beforehand."""
 
 MAX_DEPTH = 8
-"""The most levels of objects and lists in a form."""
+"""The maximum nesting depth of objects and lists in a form."""
 MAX_NOTE = 2_000
 MAX_COMMENT = 1_000
 MAX_PICTURES = 3
-"""The most pictures in a rating, a message or a further question."""
+"""The maximum number of pictures in a rating, a message or a further question."""
 MOST_AT_ONCE = 250_000_000
-"""The most bytes that all files in one form may have together. A proxy in front of the gateway accepts little more
+"""The maximum total size in bytes of all files in one form. A proxy in front of the gateway accepts little more
 (docs/operate/install/kubernetes.md)."""
 MAX_WINDOW = 60
 """The longest name of the window or the person in a rating."""

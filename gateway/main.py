@@ -15,8 +15,8 @@ from gateway.rpc.http_fallback import Direct
 from gateway.settings import GatewaySettings
 
 KEEP_ALIVE_SECONDS = 3_900
-"""How long the server keeps an idle connection. This is longer than proxies keep one (nginx a minute, Envoy an hour),
-so the proxy always closes it first. If the gateway did, a request could be on its way and would be lost."""
+"""The keep-alive timeout for idle connections. This is longer than proxies keep one (nginx a minute, Envoy an hour), so
+the proxy always closes it first. If the gateway did, a request could be in flight and would be lost."""
 
 
 def main() -> None:

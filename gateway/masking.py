@@ -1,5 +1,5 @@
-"""Masks what identifies a person. Its owner recognises it by the characters that are shown, and somebody who looks over
-their shoulder cannot use it."""
+"""Data masking for names and identifiers of people. The owner recognises a masked value by the characters that are
+shown, and somebody who looks over their shoulder cannot use it."""
 
 from __future__ import annotations
 
@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from typing import Any
 
 _SHOWN = ((12, 4, 4), (10, 3, 4), (8, 1, 3))
-"""How many characters of a number are shown. Each row has the least length of the number, and then how many characters
-are shown at its beginning and at its end. Numbers that are shorter than all of these are masked as a whole."""
+"""How many characters of a number are shown. Each row has the minimum length of the number, and then how many
+characters are shown at its beginning and at its end. Numbers that are shorter than all of these are masked as a
+whole."""
 
 
 def is_identifier(name: str, schema: Mapping[str, Any]) -> bool:

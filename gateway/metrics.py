@@ -1,4 +1,5 @@
-"""The gateway's metrics: the requests that come in, and the calls of services that it makes for them."""
+"""The gateway's Prometheus metrics: incoming HTTP requests, user actions (`acts`), and the RPCs that it makes for
+them."""
 
 from __future__ import annotations
 

@@ -16,14 +16,14 @@ from gateway.api.ratings.rating_schemas import RatingGiving
 from gateway.api.schemas import Problem, WrongPlace
 
 _NOT_FOUND = (Problem, WrongPlace, RatingGiving)
-"""Models that must be added to the API's description by hand. FastAPI does not find them, since they are not the type
-of a parameter or a result."""
+"""Models that must be added to the OpenAPI document by hand. FastAPI does not find them, since they are not the type of
+a parameter or a result."""
 # FastAPI documents its own shape of a 422, which this application never sends
 _NOT_OURS = ("HTTPValidationError", "ValidationError")
 
 
 async def show(request: Request) -> Response:
-    """Answer with the OpenAPI document. Making it takes a second or more, so a thread does it, and other requests do
+    """Respond with the OpenAPI document. Making it takes a second or more, so a thread does it, and other requests do
     not wait."""
     return JSONResponse(await run_in_threadpool(describe, request.app))
 
@@ -59,6 +59,6 @@ def _document(app: FastAPI) -> dict[str, Any]:
     for schema in schemas.values():
         for member in schema.get("properties", {}).values():
             # generators of clients believe that a member with a default is always there. But requests may leave it out,
-            # and answers may lack it
+            # and responses may lack it
             member.pop("default", None)
     return document

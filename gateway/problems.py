@@ -1,6 +1,6 @@
-"""Errors as clients get them: `application/problem+json` (RFC 9457).
+"""Problem details, the error responses that clients get: `application/problem+json` (RFC 9457).
 
-`PROBLEM_OF_ERROR` is the only table from an exception's class to its problem. An answer shows nothing of the exception
+`PROBLEM_OF_ERROR` is the only table from an exception's class to its problem. A response shows nothing of the exception
 except the values that the problem's entry in the catalogue names.
 """
 
@@ -183,14 +183,14 @@ def respond(problem: Problem, say: Catalogue, headers: dict[str, str] | None = N
 
 
 _AGAIN_AFTER: dict[type[Exception], str] = {
-    # these end by themselves within seconds or minutes, so a program may ask now and then
+    # these end by themselves within seconds or minutes, so a client may poll
     errors.ReplayUnderWay: RETRY_AFTER,
     errors.DeadLettersInHand: RETRY_AFTER,
     errors.WebhookTestUnderWay: RETRY_AFTER,
     errors.WebhookJustResumed: "10",
     errors.TooManyNewSubscriptions: "3600",
 }
-"""After how many seconds a program may repeat a request that came too early."""
+"""After how many seconds a client may retry a request that came too early."""
 
 
 def headers_of(error: Exception, problem: Problem) -> dict[str, str]:
@@ -230,7 +230,7 @@ _EXTENSIONS: dict[type[Exception], tuple[tuple[str, int], ...]] = {
     errors.TooManyNewSubscriptions: (("limit", 0),),
     errors.TooManyWaiting: (("limit", 0),),
 }
-"""The arguments of an exception that the answer to the client shows. Each has its name in the answer, and its index
+"""The arguments of an exception that the response to the client shows. Each has its name in the response, and its index
 among the exception's arguments."""
 
 _DETAIL_OF_NEED = {
@@ -266,8 +266,8 @@ def worded(faults: list[Fault], say: Catalogue) -> list[dict[str, str]]:
 
 
 def _listing(fault: Fault, say: Catalogue) -> str:
-    """Return a sentence that says what is wrong with a value. It is for programs, so it also lists the allowed values:
-    on a page, people see the choices."""
+    """Return a sentence that says what is wrong with a value. It is for API clients, so it also lists the allowed
+    values: on a page, people see the choices."""
     return sentence({**fault, "rule": "known"} if fault["rule"] == "enum" and fault.get("value") else fault, say)
 
 

@@ -1,7 +1,7 @@
-"""The names of the services' methods, by which the gateway calls them: `page.call(cases.get_case, number)`.
+"""Typed names of the services' RPC methods, by which the gateway calls them: `page.call(cases.get_case, number)`.
 
 For mypy, `cases` is the class of the service, so it compares the arguments of each call with the parameters of the
-method. The gateway itself loads no service: when it runs, `cases.get_case` is the text "cases.get_case".
+method. The gateway itself loads no service: when it runs, `cases.get_case` is the string "cases.get_case".
 """
 
 from __future__ import annotations

@@ -184,7 +184,7 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
 
     @property
     def has_sms(self) -> bool:
-        """Whether the platform sends text messages. It does not if `sms_templates` is set to an empty text and no
+        """Whether the platform sends text messages. It does not if `sms_templates` is set to an empty string and no
         provider is named. Older deployments set neither of the two, and do send them."""
         return self.sms_templates != "" or self.sms_providers != ""
 
@@ -220,5 +220,5 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
 
     @property
     def shows_metrics_at_the_door(self) -> bool:
-        """Whether the metrics can be read at the port that is open to the public. This is only so in local runs."""
+        """Whether the metrics can be read on the public port. This is only so in local runs."""
         return not self.is_production

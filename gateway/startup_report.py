@@ -1,4 +1,4 @@
-"""Tells `identity` that the gateway has started, so that it notes what is new since the last start
+"""Reports the gateway's startup to `identity`, so that it records what has changed since the last start
 (`chassis.db.change_log`)."""
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ FIRST_PAUSE, LONGEST_PAUSE = 1.0, 30.0
 
 
 async def note_start(rpc: Rpc) -> None:
-    """Tell `identity` that the gateway has started, and try again until it has noted this. It may start just after the
-    gateway. During an upgrade, an older `identity` does not know this call."""
+    """Notify `identity` that the gateway has started, and retry with exponential backoff until it has recorded this. It
+    may start just after the gateway. During an upgrade, an older `identity` does not know this RPC."""
     said = (statusz.process(), commit(), fingerprints(GatewaySettings, KEY), KEY)
     pause = FIRST_PAUSE
     while True:

@@ -1,8 +1,8 @@
-"""The classes that a department's program needs to receive events, call the API and give evidence. They come from the
-packages `contracts` and `departments`, and can all be imported from here.
+"""The public client library: the classes that a department's system needs to receive events, call the API and give
+evidence. They come from the packages `contracts` and `departments`, and can all be imported from here.
 
-A module is loaded only when one of its names is used. The small servers of the local platform are in this package, too,
-and need none of these modules.
+A module is imported lazily, when one of its names is used. The fake servers of the local platform are in this package,
+too, and need none of these modules.
 """
 
 from __future__ import annotations

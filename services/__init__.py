@@ -1,1 +1,2 @@
-"""The services: each with its own database. They meet in `contracts` and on the bus, never in each other."""
+"""The Nameko services, each with its own database. They share only `contracts` and the message bus, and never import
+each other."""

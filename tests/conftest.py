@@ -24,7 +24,7 @@ from tests.support.servers.platforms import fresh
 # The examples are always the same. So the result of a property depends neither on how busy the machine is nor on the
 # day
 hypothesis.settings.register_profile("onehall", deadline=None, derandomize=True)
-# `make chaos` looks for new ones, and prints how to try again what failed
+# `make chaos` searches for new ones, and prints how to reproduce a failure
 hypothesis.settings.register_profile("search", deadline=None, max_examples=1_000, print_blob=True)
 hypothesis.settings.load_profile("onehall")
 
@@ -64,7 +64,8 @@ def pytest_sessionfinish() -> None:
 
 @pytest.fixture(scope="module", autouse=True)
 def no_known_outages() -> None:
-    """Forget the outages that earlier modules have caused. A process remembers the state of everything outside it."""
+    """Forget the outages that earlier modules have caused. A process remembers the state of its external
+    dependencies."""
     dependency_health._seen.update(dict.fromkeys(dependency_health._seen))
 
 

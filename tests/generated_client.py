@@ -1,5 +1,5 @@
-"""What a program does with the client that `openapi-python-client` makes. `tests/node/generated_client.mts` does the
-same in TypeScript."""
+"""A third-party application that uses the API client that `openapi-python-client` generates.
+`tests/node/generated_client.mts` does the same in TypeScript."""
 
 from __future__ import annotations
 

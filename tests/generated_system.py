@@ -1,5 +1,5 @@
-"""What a department's own case system does with the client that `openapi-python-client` makes: it works on a case that
-needs a correction."""
+"""What a department's own case system does with the API client that `openapi-python-client` generates: it works on a
+case that needs a correction."""
 
 from __future__ import annotations
 
@@ -45,7 +45,8 @@ official = Official(id="8017", name="欧阳明")
 
 
 def act(key: str, action: CaseAction) -> Case:
-    """Do an action as from an outbox: the answer to the first request is lost, so it is sent again."""
+    """Do an action as from an outbox: the response to the first request is lost, so it is retried with the same
+    idempotency key."""
     read = f'"{given(get_case.sync(number, client=system), Case).sequence}"'
     for _ in range(2):
         done = act_on_case.sync(number, client=system, body=action, if_match=read, idempotency_key=f"{number}-{key}")

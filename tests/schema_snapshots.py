@@ -1,4 +1,4 @@
-"""Writes what a new database of each service gets, from what its migrations lead to: `python -m
+"""Writes each service's schema snapshot, from which a new database is created, by running its migrations: `python -m
 tests.schema_snapshots`.
 
 The files are `services/<service>/migrations/newest.sql`. Run this after each change of a migration.
@@ -29,7 +29,7 @@ _HEADINGS = re.compile(r"^--(?: (?:Name|Data for Name|Dumped|PostgreSQL).*)?\n",
 _UNUSED_SEQUENCE = re.compile(r"^SELECT pg_catalog\.setval\('.*', 1, false\);\n", re.MULTILINE)
 _MOMENT = re.compile(r"'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.\d]*\+00'")
 _NAME_OF_NOT_NULL = re.compile(r"CONSTRAINT (?:\w+|\"[^\"]+\") (?=NOT NULL)")
-"""Only PostgreSQL 18 and newer keep these names. They still have the former name of a table that was renamed."""
+"""Only PostgreSQL 18 and newer keep these names. They still have the previous name of a table that was renamed."""
 
 
 def file_of(service: str) -> Path:

@@ -1,4 +1,4 @@
-"""Takes the pictures of `docs/pictures` anew, on a platform of its own: `.venv/bin/python -m tests.screenshots`."""
+"""Retakes the screenshots in `docs/pictures`, on a platform of its own: `.venv/bin/python -m tests.screenshots`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Divides the test files between pytest's workers.
+"""Sharding: divides the test files between pytest's workers.
 
 Files that share a worker's servers or platform can see each other's rows. So their division and their order depend only
 on which tests were collected, never on timing, and a failure that another file causes comes in every run. The other

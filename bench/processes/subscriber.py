@@ -1,7 +1,7 @@
-"""`python -m bench.processes.subscriber QUEUE` runs a department's program that reads events from this queue.
+"""`python -m bench.processes.subscriber QUEUE` runs a department's subscriber that reads events from this queue.
 
-For each filed case it prints a line with two values: the event's `time` in seconds since 1970, and how many
-milliseconds later the program's handler got the event.
+For each filed case it prints a line with two values: the event's `time` as a Unix timestamp, and how many milliseconds
+later the handler got the event.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """`make bench ARGS=released` compares today's version with older ones, under the same load on one machine.
 
-All versions run all the time. Each figure is measured for one version after the other, while the other versions are
+All versions run all the time. Each quantity is measured for one version after the other, while the other versions are
 idle. So only seconds or minutes pass between two values that are compared. If the machine becomes slower over time, all
 versions become slower.
 

@@ -133,7 +133,7 @@ MEASURES: dict[str, tuple[int, Measure]] = {
     "logins": (300, measure_logins),
     "filings": (900, measure_filings),
 }
-"""Maps each part to its time limit in seconds, and to the function that measures it.
+"""Maps each part to its timeout in seconds, and to the function that measures it.
 
 `filings` comes last, because it causes the most load, and the parts before it need an idle platform.
 """

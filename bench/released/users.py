@@ -1,4 +1,4 @@
-"""The people who use the versions, and how they sign in.
+"""The users of the compared versions, and how they sign in.
 
 Everything is done over HTTP, and only in ways that the first release had already.
 """
@@ -35,7 +35,7 @@ def example_form(base: str, token: str) -> dict[str, object]:
 
 
 def log_in(base: str, browser: httpx2.Client) -> None:
-    """Sign the citizen in to a program of another organisation (a relying party).
+    """Sign the citizen in to a third-party client (a relying party).
 
     If the browser has no session, this includes the password.
     """

@@ -23,7 +23,7 @@ RELEASED = ("11ca28c", "f795713", "235fa0e", "761f833")
 TODAY = "today"
 
 LONGEST_SET_UP, LONGEST_START, LONGEST_STOP, LONGEST_COMMAND = 1800, 600, 300, 120
-"""The time limits for setting up, starting and stopping a version, and for any other command, in seconds."""
+"""The timeouts for setting up, starting and stopping a version, and for any other command, in seconds."""
 
 _OF_MAKE = ("MAKE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "ARGS")
 """Environment variables of `make bench` itself. They are not passed on to the `make` of the versions that it starts."""
@@ -34,7 +34,7 @@ from cli.__main__ import onehall
 for username in sys.argv[1:]:
     onehall.main(["user", "add", username, "--password-stdin"], standalone_mode=False)
 """
-"""A program that adds citizens to a version. It runs in the version's own checkout.
+"""A script that adds citizens to a version. It runs in the version's own checkout.
 
 It adds all of them in one process, because starting the command line for each of them would take a minute.
 """
@@ -95,7 +95,7 @@ class Version:
         self._run(["make", target], self.folder, seconds)
 
     def _run(self, command: list[str], folder: Path, seconds: int, typed: str = "") -> None:
-        """Run a command to its end. If it is interrupted or takes too long, all of its processes are told to end."""
+        """Run a command to its end. If it is interrupted or takes too long, all of its processes get SIGTERM."""
         self._log.parent.mkdir(parents=True, exist_ok=True)
         with self._log.open("ab") as log:
             process = subprocess.Popen(
@@ -125,7 +125,7 @@ class Version:
         """The environment variables for the version's commands.
 
         They do not include our own settings, which would lead all versions to the same servers. Only the choice of a
-        PostgreSQL is kept. Nothing is sealed, because the older versions have no process for that.
+        PostgreSQL is kept. Official seals are turned off, because the older versions have no process for that.
         """
         kept = {
             name: value

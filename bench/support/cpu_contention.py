@@ -1,6 +1,6 @@
-"""Notices when other programs use the processor while something is measured.
+"""Detects CPU contention: other processes that use the CPU during a benchmark.
 
-They make everything slower, so the figures would say that the platform needs more than it does.
+They make everything slower, so the results would overstate what the platform needs.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ MOST = 0.25
 
 
 class NotAlone(Exception):
-    """Others have used the processor meanwhile. The argument is the number of cores."""
+    """Other processes have used the CPU during the benchmark. The argument is the number of cores."""
 
     def __str__(self) -> str:
         return f"other programs used {self.args[0]:.1f} cores meanwhile: measure on a machine that does nothing else"
@@ -27,7 +27,7 @@ class NotAlone(Exception):
 
 @contextmanager
 def none_else(state: State) -> Iterator[None]:
-    """Raise `NotAlone` after the block if other programs than this one and the platform have used the processor."""
+    """Raise `CpuContention` after the block if processes other than this one and the platform's have used the CPU."""
     begun, before = time.monotonic(), _seconds_of_others(state)
     yield
     cores = (_seconds_of_others(state) - before) / (time.monotonic() - begun)

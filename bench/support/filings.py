@@ -1,4 +1,4 @@
-"""Files cases through the gateway, and makes echo calls through it, with which other figures are compared.
+"""Files cases through the gateway, and makes echo calls through it, which are the baseline for other benchmarks.
 
 Filing a case includes the email and the message in the applicant's inbox.
 """
@@ -68,7 +68,7 @@ def _count(connection: psycopg2.extensions.connection, status: str) -> int:
 
 
 def measure_echo(platform: Platform, token: str, connections: int = CONNECTIONS) -> float:
-    """Return how many echo calls the gateway answers in a second.
+    """Return how many echo calls the gateway serves in a second.
 
     The gateway is the real one with one more route. This route calls a service that only returns its argument.
     """

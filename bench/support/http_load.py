@@ -1,6 +1,6 @@
-"""Sends many HTTP requests from one process that needs little CPU time itself.
+"""HTTP load generator: sends many requests from one process that needs little CPU time itself.
 
-It writes the requests as bytes on connections that are kept open.
+It writes the requests as bytes on keep-alive connections.
 """
 
 from __future__ import annotations
@@ -29,11 +29,12 @@ class Request:
 
 
 LONGEST_ANSWER = 60
-"""The time limit for one answer, in seconds."""
+"""The timeout for one response, in seconds."""
 
 
 class UnexpectedAnswer(Exception):
-    """The answer has another status than expected. The arguments are its status line and the beginning of its body."""
+    """The response has another status than expected. The arguments are its status line and the beginning of its
+    body."""
 
 
 async def send(port: int, make: Callable[[int], Request], *, count: int, connections: int, expect: int) -> float:
@@ -53,7 +54,7 @@ async def send(port: int, make: Callable[[int], Request], *, count: int, connect
 
 
 async def send_at(port: int, make: Callable[[int], Request], *, rate: float, count: int, expect: int) -> None:
-    """Send `count` requests at an even rate, however long the answers take (an open loop)."""
+    """Send `count` requests at an even rate, however long the responses take (an open loop)."""
     idle: list[Connection] = []
     started = time.perf_counter()
 
@@ -79,12 +80,12 @@ class Connection:
         return cls(*await asyncio.open_connection("127.0.0.1", port), port)
 
     async def ask(self, request: Request, expect: int) -> bytes:
-        """Send the request, and return the body of the answer."""
+        """Send the request, and return the body of the response."""
         _, body = await self._exchange(request, expect)
         return body
 
     async def ask_where(self, request: Request) -> str:
-        """Send the request, and return the address to which the answer redirects."""
+        """Send the request, and return the URL to which the response redirects."""
         head, _ = await self._exchange(request, 302)
         return next(line[9:].strip() for line in head.split("\r\n") if line.lower().startswith("location:"))
 

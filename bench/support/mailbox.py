@@ -30,7 +30,7 @@ class Mails:
         self._written: list[float] = []
 
     def wait_for(self, count: int) -> float:
-        """Wait for `count` emails. Return when the last one was written, in seconds since 1970."""
+        """Wait for `count` emails. Return when the last one was written, as a Unix timestamp."""
         wait_until(f"{count} mails are out", lambda: self._are_there(count), LONGEST_WAIT)
         return max(self._written)
 

@@ -1,4 +1,4 @@
-"""Prints the table of `make bench`, with one line for each figure.
+"""Prints the results table of `make bench`, with one line for each result.
 
 If a part fails, this is a line, too, and the other parts are still measured. While a part runs for long, its name is
 printed now and then.
@@ -28,7 +28,7 @@ class Figure:
 
 
 class TookTooLong(Exception):
-    """A part was stopped because its time was over. The argument is the number of seconds that it had."""
+    """A part was stopped by its timeout. The argument is the number of seconds that it had."""
 
     def __str__(self) -> str:
         return f"not done within {self.args[0]} s"
@@ -61,7 +61,7 @@ class Table:
             thread.join()
 
     def fill(self, part: str, seconds: int, measure: Callable[[], Iterable[Figure]]) -> bool:
-        """Call `measure` and print its figures. If it fails, print why. It is interrupted after `seconds`. Return
+        """Call `measure` and print its results. If it fails, print why. It is interrupted after `seconds`. Return
         whether it worked."""
         self._part = part
         try:

@@ -1,4 +1,4 @@
-"""Fills a database with as many different cases as it would have after years of use.
+"""Seeds a database with as many different cases as it would have after years of use.
 
 They differ in department, age, status, time limits and form. Each has a history, from which follows what went wrong.
 """

@@ -1,4 +1,4 @@
-"""Runs more processes on a platform that is measured.
+"""Runs additional subprocesses on a platform that is measured.
 
 Their output goes to a log file of the platform, so that the printed table stays readable.
 """

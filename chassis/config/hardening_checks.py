@@ -1,6 +1,6 @@
-"""Finds settings of a process that weaken the platform, for `onehall doctor --hardening`.
+"""Security hardening checks: finds settings of a process that weaken the platform, for `onehall doctor --hardening`.
 
-No process sees the settings of another one. So each judges its own, and tells the result at `/statusz`: names of
+No process sees the settings of another one. So each checks its own, and reports the result at `/statusz`: names of
 settings, never their values.
 """
 
@@ -22,7 +22,7 @@ ENTRY = "weak"
 """The name of the entry at `/statusz`."""
 
 BROKER_RIGHTS = "broker_rights"
-"""The entry in which `identity` tells, for each of our accounts at the broker, which kinds of rights are too wide."""
+"""The entry in which `identity` reports, for each of our accounts at the broker, which kinds of rights are too wide."""
 
 SHORTEST_SECRET = 16
 
@@ -119,7 +119,7 @@ def _plain_messages(settings: Environment) -> Iterator[str]:
 
 
 def _bucket_in(options: str) -> str:
-    """Return the address of the S3 server for files. `options` are the bucket's options as JSON."""
+    """Return the URL of the S3 server for files. `options` are the bucket's options as JSON."""
     try:
         given = json.loads(options)
         return str(given.get("endpoint_url") or given["client_kwargs"]["endpoint_url"])
@@ -139,7 +139,7 @@ def _trial(settings: Environment) -> Iterator[str]:
 
 
 def secrets_of(settings: Environment) -> Iterator[tuple[str, str]]:
-    """Yield each secret with the name of its setting, also those in addresses."""
+    """Yield each secret with the name of its setting, also those in URLs."""
     for name, value in settings.items():
         if "://" in value:
             if password := _split(value).password:
@@ -149,8 +149,8 @@ def secrets_of(settings: Environment) -> Iterator[tuple[str, str]]:
 
 
 def _repeated(settings: Environment) -> Iterator[str]:
-    """Find secrets that are used for two things. The broker's two addresses (AMQP and management) count as one, because
-    they have the same account."""
+    """Find secrets that are used for two things. The broker's two URLs (AMQP and management) count as one, because they
+    have the same account."""
     names = defaultdict(set)
     for name, secret in secrets_of(settings):
         names[secret].add("AMQP_URI" if name == "ONEHALL_BROKER_MANAGEMENT_URL" else name)
@@ -185,7 +185,7 @@ def _networks(listed: str) -> Iterator[IPv4Network | IPv6Network]:
 
 
 def _left(settings: Environment) -> Iterator[str]:
-    """Find former keys that are still accepted."""
+    """Find previous keys that are still accepted."""
     yield from (name for name in settings if re.fullmatch(r"ONEHALL_OTHER_\w+_KEY", name))
 
 
@@ -217,7 +217,7 @@ def _user_of(url: str) -> str:
 
 
 def _split(url: str) -> SplitResult:
-    """Return the parts of an address. They are empty for a malformed one, which the process reports itself when it
+    """Return the parts of a URL. They are empty for a malformed one, which the process reports itself when it
     starts."""
     try:
         return urlsplit(url)

@@ -1,5 +1,5 @@
-"""Reads the settings of a process from the environment. They are read once at the start into one object that cannot
-change, and one error names everything that is missing."""
+"""Reads the settings of a process from the environment. They are read once at the start into one immutable object, and
+one error names everything that is missing."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from contracts.encodings import decode
 
 
 def _require_key(key: SecretStr) -> SecretStr:
-    """Return a key for sealing unchanged. Raise `SealingKeyUnusable` if it is no such key, so that this is found at the
+    """Return an encryption key unchanged. Raise `SealingKeyUnusable` if it is no such key, so that this is found at the
     start, and not when the key is first needed."""
     derive(key.get_secret_value(), "settings")
     return key
@@ -54,12 +54,12 @@ SealingKey = Annotated[SecretStr, AfterValidator(_require_key)]
 with `sm4:` in front."""
 
 Address = Annotated[str, AfterValidator(_require_address), Field(pattern=r"^https?://[^/]+$")]
-"""The type of a setting with the address of a server, without a path and without a slash at the end."""
+"""The type of a setting with the URL of a server, without a path and without a slash at the end."""
 
 TimeZone = Annotated[str, AfterValidator(_require_zone)]
 
 SecretAddress = Annotated[SecretStr, AfterValidator(_require_secret_address)]
-"""The type of a setting with an address that contains a password."""
+"""The type of a setting with a URL that contains a password."""
 
 
 def _require_path_secret(secret: SecretStr) -> SecretStr:
@@ -69,7 +69,7 @@ def _require_path_secret(secret: SecretStr) -> SecretStr:
 
 
 PathSecret = Annotated[SecretStr, AfterValidator(_require_path_secret)]
-"""The type of a setting with a secret that is a part of a web address. It may be empty."""
+"""The type of a setting with a secret that is a part of a URL. It may be empty."""
 
 
 class ProcessSettings(BaseSettings):
@@ -104,7 +104,7 @@ class ProcessSettings(BaseSettings):
         return hash((type(self), *(getattr(self, name) for name in type(self).model_fields)))
 
     def __hash__(self) -> int:
-        """Return a number that is calculated only once. Many calls find something by the settings, such as the rules of
+        """Return a hash that is calculated only once. Many calls find something by the settings, such as the rules of
         time limits, and there are dozens of settings."""
         return self._hash
 
@@ -129,7 +129,7 @@ class Settings(ProcessSettings):
 
 
 class RpcSettings(Settings):
-    """The settings for calls between the gateway and the services. Both need them."""
+    """The settings for RPCs between the gateway and the services. Both need them."""
 
     rpc_secret: SecretStr = Field(
         min_length=16,
@@ -185,7 +185,7 @@ def _fault(settings_class: type[BaseSettings], fault: object) -> str:
 
 
 def database_url(service: str) -> str:
-    """Return the address of a service's own database, from `ONEHALL_<SERVICE>_DATABASE_URL`. End the process if it is
+    """Return the URL of a service's own database, from `ONEHALL_<SERVICE>_DATABASE_URL`. End the process if it is
     missing or wrong."""
     name = f"ONEHALL_{service.upper()}_DATABASE_URL"
     url = os.environ.get(name)

@@ -1,5 +1,5 @@
-"""Makes hashes of a process's settings. By comparing them, one can see later that a setting was changed, without seeing
-its value.
+"""Fingerprints (HMACs) of a process's settings. By comparing them, one can see later that a setting was changed,
+without seeing its value.
 
 The hashes have a key, a secret that is stored in no database. So somebody who reads the hashes there cannot find a
 value by guessing.

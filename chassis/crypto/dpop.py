@@ -60,7 +60,7 @@ def read_proof(text: str, method: str, url: str, now: float, access_token: str |
     `access_token` is the token that came with the proof, if there was one. Raise `ProofRefused`.
     """
     key, claims = _verified(text)
-    # sections 4.2 and 4.3: the method and the address, without query and fragment
+    # sections 4.2 and 4.3: the method and the URL, without query and fragment
     if claims.get("htm") != method or _address(claims.get("htu")) != _address(url):
         raise ProofRefused("The proof is for another method or address.")
     issued_at, jti = claims.get("iat"), claims.get("jti")
@@ -106,8 +106,8 @@ def _public_key(jwk: Any, alg: str) -> ECKey | RSAKey:
 
 
 def _address(url: Any) -> tuple[str, str | None, int | None, str] | None:
-    """Return an address in its normal form (RFC 3986, sections 6.2.2 and 6.2.3), so that two addresses can be compared.
-    Return None if the text is no address."""
+    """Return a URL in its normal form (RFC 3986, sections 6.2.2 and 6.2.3), so that two URLs can be compared. Return
+    None if the text is no URL."""
     try:
         parts = urlsplit(str(url))
         port = parts.port or _DEFAULT_PORTS.get(parts.scheme)

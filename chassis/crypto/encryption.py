@@ -1,5 +1,6 @@
-"""Encrypts secrets that are stored in a database and must be read again ("sealing"). The key comes from the
-environment, and names its algorithm: AES-256, or with `sm4:` in front SM4 (GB/T 32907)."""
+"""Encryption at rest, for secrets that are stored in a database and must be read again. Stored and released names call
+it "sealing". The key comes from the environment, and names its algorithm: AES-256, or with `sm4:` in front SM4 (GB/T
+32907)."""
 
 from __future__ import annotations
 
@@ -25,11 +26,11 @@ _SM4_KEY_BYTES = 16
 
 
 class SealingKeyUnusable(ValueError):
-    """Raised when a key for sealing is not 32 bytes in base64url, perhaps with the name of its algorithm in front."""
+    """Raised when an encryption key is not 32 bytes in base64url, perhaps with the name of its algorithm in front."""
 
 
 class SealedOtherwise(Exception):
-    """Raised when a sealed value cannot be opened. It was sealed with another key, because the setting has changed, or
+    """Raised when a value cannot be decrypted. It was encrypted with another key, because the setting has changed, or
     it was damaged."""
 
 
@@ -50,7 +51,7 @@ def derive(key: str, purpose: str) -> bytes:
 
 
 class Authenticated(Protocol):
-    """A cipher that also notices any change."""
+    """An authenticated cipher (AEAD), which also detects any change."""
 
     def encrypt(self, nonce: bytes, data: bytes, associated_data: bytes | None) -> bytes: ...
 
@@ -75,7 +76,7 @@ class SM4GCM:
         return decryptor.update(sealed) + decryptor.finalize()
 
 
-# a process has one or two keys and some purposes, and deriving a key costs more than sealing or opening a value
+# a process has one or two keys and some purposes, and deriving a key costs more than encrypting or decrypting a value
 @lru_cache(maxsize=64)
 def cipher_of(key: str, purpose: str) -> Authenticated:
     """Return the cipher for one purpose. The key of the settings says which algorithm it is."""
@@ -85,9 +86,9 @@ def cipher_of(key: str, purpose: str) -> Authenticated:
 
 class Seal:
     """Encrypts and decrypts values for one purpose. Each purpose has a key of its own, so one kind of secret can never
-    be opened as another. `key` is one of the settings. Raise `SealingKeyUnusable` if it is no such key.
+    be decrypted as another. `key` is one of the settings. Raise `SealingKeyUnusable` if it is no such key.
 
-    If there is an `other_key`, values that were sealed with it can be opened, too.
+    If there is an `other_key`, values that were encrypted with it can be decrypted, too.
     """
 
     def __init__(self, key: str, purpose: str, other_key: str | None = None) -> None:
@@ -96,12 +97,14 @@ class Seal:
         self._other = cipher_of(other_key, purpose) if other_key else None
 
     def close(self, plain: bytes, place: bytes | None = None) -> bytes:
-        """Encrypt a value. `place` says where it is stored. The value can be opened only for the same place."""
+        """Encrypt a value. `associated_data` identifies where it is stored. The value can be decrypted only with the
+        same associated data."""
         nonce = os.urandom(_NONCE_BYTES)
         return nonce + self._cipher.encrypt(nonce, plain, place)
 
     def open(self, sealed: bytes, place: bytes | None = None) -> bytes:
-        """Decrypt a value. Raise `SealedOtherwise` if it was sealed with another key or for another place."""
+        """Decrypt a value. Raise `SealedOtherwise` if it was encrypted with another key or with other associated
+        data."""
         try:
             return _open(self._cipher, sealed, place)
         except SealedOtherwise:
@@ -120,8 +123,8 @@ class Seal:
             return None
 
     def reseal(self, sealed: bytes, place: bytes | None = None) -> bytes | None:
-        """Encrypt a sealed value again with the present key. Return None if it has this key already. Raise
-        `SealedOtherwise` if it cannot be opened."""
+        """Re-encrypt a value with the current key. Return None if it has this key already. Raise `SealedOtherwise` if
+        it cannot be decrypted."""
         try:
             _open(self._cipher, sealed, place)
         except SealedOtherwise:

@@ -1,4 +1,5 @@
-"""Turns short texts into others of the same length, so that only somebody with the key can find the original.
+"""Format-preserving encryption: turns short texts into others of the same length, so that only somebody with the key
+can find the original.
 
 This is FF1 of NIST SP 800-38G, with AES-256 and an empty tweak. It turns a number that everybody can count up into a
 code that nobody can guess, and the code needs no row in a database.

@@ -1,5 +1,5 @@
-"""Records what operators and upgrades have changed. The command `onehall changes` shows it. Each service has the table
-in its own database."""
+"""The change log: records what operators and upgrades have changed. The command `onehall changes` shows it. Each
+service has the table in its own database."""
 
 from __future__ import annotations
 

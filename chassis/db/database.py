@@ -1,4 +1,5 @@
-"""Connects a service to its own database. `Database.transaction()` opens a transaction."""
+"""The connection pool of a service's own database, with transactions and commit hooks. `Database.transaction()` opens a
+transaction."""
 
 from __future__ import annotations
 
@@ -142,7 +143,7 @@ class Database:
     @contextmanager
     def transaction(self) -> Iterator[Session]:
         """Open a transaction. Commit at the end, and roll back on any error. Raise `ServiceUnavailable("database")` if
-        the server is away, shuts down, is read-only, or cannot get a lock."""
+        the server is down, shuts down, is read-only, or cannot get a lock."""
         try:
             with self._engine.begin() as session:
                 # `info` belongs to the connection, and may still have functions from a transaction that was rolled back
@@ -185,8 +186,8 @@ class Database:
 
 
 def _set_limits(connection: Any, _: object) -> None:
-    """Set the time limits for statements on a new connection. libpq could send them when it connects (`options`), but
-    PgBouncer refuses that, or drops it without a word."""
+    """Set the timeouts for statements on a new connection. libpq could send them when it connects (`options`), but
+    PgBouncer refuses that, or silently drops it."""
     with connection.cursor(cursor_factory=cursor) as plain:
         plain.execute(_LIMITS)
 

@@ -1,8 +1,8 @@
-"""Remembers what was done recently, so that it is not repeated too soon. Whoever does something first claims a key for
-it.
+"""Deduplication by keys with a TTL (the table `recently`): remembers what was done recently, so that it is not repeated
+too soon. Whoever does something first claims a key for it.
 
-A key that was claimed stays taken until its time is over. If two transactions claim the same key, the second one waits
-for the first. If the first one is rolled back, the second one gets the key.
+A key that was claimed stays taken until it expires. If two transactions claim the same key, the second one waits for
+the first. If the first one is rolled back, the second one gets the key.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from chassis.util.clock import WRONG
 
 _CLAIMED = "claimed"
 _MOST_KNOWN = 1_000
-"""How many claimed keys a connection remembers."""
+"""How many claimed keys a connection caches."""
 
 # a key that is still taken costs a read and no write. The keys are ordered, so that two claims of many keys do not wait
 # for each other
@@ -48,8 +48,8 @@ def key_of(*parts: str) -> bytes:
 def claim(session: Session, keys: Iterable[bytes], window: timedelta, now: datetime) -> set[bytes]:
     """Claim keys, so that nobody else can claim them within `window`. Return those that were free.
 
-    Each connection remembers the keys that it has claimed, and does not ask for them while they are taken. So somebody
-    who opens the same page again and again causes no transaction.
+    Each connection caches the keys that it has claimed, and does not query them while they are taken. So somebody who
+    opens the same page again and again causes no transaction.
 
     A key that is taken for longer than `window` was claimed while a clock was wrong, and is free.
     """

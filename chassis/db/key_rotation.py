@@ -1,4 +1,4 @@
-"""Encrypts the sealed values in a database again with another key, while the platform runs."""
+"""Key rotation: re-encrypts the encrypted values in a database with another key, while the platform runs."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ AT_A_TIME: Final = 500
 
 @dataclass(frozen=True, slots=True)
 class SealedColumn:
-    """A column of a table with sealed (encrypted) values.
+    """A column of a table with encrypted values.
 
     - `key`: the table's primary key.
-    - `place`: a function that returns the place for which the value of a row was sealed, from the row's key.
-    - `is_lasting`: whether the value is needed for long. Only then is it a loss if the value cannot be opened.
+    - `associated_data`: a function that returns the associated data with which the value of a row was encrypted, from
+      the row's key.
+    - `is_long_lived`: whether the value is needed for long. Only then is it a loss if the value cannot be decrypted.
     """
 
     table: TableClause
@@ -38,8 +39,8 @@ class SealedColumn:
 
 
 def reseal(database: Database, sealed: SealedColumn, seal: Seal) -> tuple[int, int]:
-    """Encrypt the values of a column again with the present key, if they have another one. Return how many were
-    changed, and how many cannot be opened.
+    """Re-encrypt the values of a column with the current key, if they have another one. Return how many were changed,
+    and how many cannot be decrypted.
 
     Each batch is a transaction of its own, in the order of the primary key. Its rows are locked, so that no change is
     lost. It is safe to stop this and to repeat it. If a process that still has the old key writes a value meanwhile,

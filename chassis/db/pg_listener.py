@@ -1,7 +1,7 @@
-"""Wakes an asyncio program when one of its tables has new rows. A trigger on the table sends a notification
-(`chassis.tables.wake_on_insert`).
+"""PostgreSQL LISTEN/NOTIFY: wakes an asyncio process when one of its tables has new rows. A trigger on the table sends
+a notification (`chassis.tables.wake_on_insert`).
 
-The program must also look at the table now and then, for rows that become due later and for lost notifications.
+The process must also poll the table now and then, for rows that become due later and for lost notifications.
 """
 
 from __future__ import annotations

@@ -1,5 +1,5 @@
-"""A database connection for psycopg2 that sends less over the network. A round trip costs a service and its server more
-than most statements do.
+"""Statement pipelining: a database connection for psycopg2 that saves round trips. A round trip costs a service and its
+server more than most statements do.
 
 `BEGIN` travels with the first statement that needs a transaction. A plain `SELECT` needs none: at PostgreSQL's usual
 level (read committed) each statement sees the newest data in any case.
@@ -68,8 +68,8 @@ class LightConnection(extensions.connection):
         self.waiting: list[bytes] = []
 
     def take_waiting(self, query: object) -> bytes:
-        """Return the SQL that must be sent before this statement: earlier statements that were kept back, and `BEGIN`
-        if a transaction must begin."""
+        """Return the SQL that must be sent before this statement: earlier statements that were deferred, and `BEGIN` if
+        a transaction must begin."""
         waiting, self.waiting = self.waiting, []
         if self._is_idle() and (waiting or needs_transaction(query)):
             waiting.insert(0, b"BEGIN")
@@ -77,7 +77,7 @@ class LightConnection(extensions.connection):
         return b"".join(statement + b"\n;" for statement in waiting)
 
     def keep(self, query: str, values: Any) -> None:
-        """Keep a statement back, so that it is sent together with the next one. It then has no result."""
+        """Defer a statement, so that it is sent together with the next one. It then has no result."""
         with self.cursor() as cursor:
             self.waiting.append(cursor.mogrify(query, values))
 
@@ -113,8 +113,8 @@ def needs_transaction(query: object) -> bool:
 
 
 def keep_for_next(cursor: LightCursor, statement: str, parameters: Any, context: Any) -> bool:
-    """Keep a statement back if it was marked by `with_next`, so that it is sent with the next one. Return whether it
-    was kept. This handles SQLAlchemy's event `do_execute`."""
+    """Defer a statement if it was marked by `with_next`, so that it is sent with the next one. Return whether it was
+    deferred. This handles SQLAlchemy's event `do_execute`."""
     # not within a savepoint: if the statement failed while it was sent with the savepoint's release, SQLAlchemy would
     # not roll back to the savepoint
     if not context.execution_options.get("is_sent_with_next") or context.root_connection.in_nested_transaction():

@@ -1,4 +1,5 @@
-"""Replaces the connections of a pool when their database becomes read-only, and when it is writable again.
+"""Database failover: replaces the connections of a pool when their database becomes read-only, and when it is writable
+again.
 
 A database session often stays read-only or writable as it was when it was opened, for example after `ALTER DATABASE ...
 SET default_transaction_read_only`, or if a failover has made its server a standby. Its connection works, so nothing
@@ -34,7 +35,7 @@ class Renewal:
     transaction and fail in its second one. For this it handles two events of the pool.
 
     A new connection is checked once, and the others only after a read-only one was seen. Besides, one is checked each
-    minute, because the answer has the time (`chassis.util.clock`).
+    minute, because the result has the time (`chassis.util.clock`).
     """
 
     def __init__(self) -> None:

@@ -1,5 +1,5 @@
 """Opens connections to PostgreSQL for code that does not use `chassis.db.database`, and finds out from errors whether a
-server is away."""
+server is unavailable."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ long as the statement itself.
 """
 
 AWAY = ("08", "53", "57P")
-"""The beginnings of SQLSTATE codes that mean that the server cannot serve now: connection lost, out of resources,
+"""The prefixes of SQLSTATE codes that mean that the server cannot serve now: connection lost, out of resources,
 shutting down."""
 
 READ_ONLY = "25006"
@@ -60,7 +60,8 @@ FAULTS = {READ_ONLY: "read-only", FULL: "disk-full", "53200": "out-of-memory", "
 
 
 def fault_of(error: BaseException | None) -> str:
-    """Return a word that says why the database cannot serve now. It is `away` if the server has not said why."""
+    """Return a short code for why the database cannot serve now. It is `away` (unavailable) if the server has given no
+    reason."""
     while error is not None:
         sqlstate = getattr(getattr(error, "orig", error), "pgcode", None)
         if sqlstate in FAULTS:
@@ -94,7 +95,7 @@ def connect(url: str, name: str) -> psycopg2.extensions.connection:
 
 
 def is_read_only(connection: Any) -> bool:
-    """Whether a connection cannot write, because of a setting or because its server is a standby. The answer also tells
+    """Whether a connection cannot write, because of a setting or because its server is a standby. The result also has
     the server's time, for `chassis.util.clock`."""
     with connection.cursor() as cursor:
         # not as a `SELECT`, for which `chassis.db.pipelining` would open no transaction

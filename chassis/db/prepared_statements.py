@@ -1,4 +1,4 @@
-"""SQL statements that PostgreSQL plans once for each connection, and not at every call.
+"""Prepared statements: SQL that PostgreSQL plans once for each connection, and not at every call.
 
 For one person's rows, planning a statement with some joins takes ten times as long as running it. Use this only for
 statements that run all the time, such as those for opening a page or filing an application.
@@ -82,9 +82,9 @@ class Prepared:
 
 def _execute(session: Session, statement: str, values: Mapping[str, Any]) -> Result[*tuple[Any, ...]]:
     """Run a statement without SQLAlchemy. SQLAlchemy would take longer than PostgreSQL, because it describes the
-    columns anew for each result. Errors still go through SQLAlchemy, which also decides what happens to the
+    columns again for each result. Errors still go through SQLAlchemy, which also decides what happens to the
     connection."""
-    if session._has_events or session.engine._has_events:  # somebody wants to hear of each statement
+    if session._has_events or session.engine._has_events:  # somebody listens for each statement
         return session.exec_driver_sql(statement, dict(values))
     connection: Any = session.connection.dbapi_connection
     cursor = connection.cursor()

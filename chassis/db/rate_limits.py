@@ -1,6 +1,6 @@
 """Rate limits: how often somebody may try something, for example enter a code.
 
-A rule allows `burst` tries, and one more after each `refill`. The tries of one person or address are counted in a
+A rule allows `burst` attempts, and one more after each `refill`. The attempts of one person or address are counted in a
 bucket. For each bucket we store one timestamp: when it will be full again (the generic cell rate algorithm).
 
 A service that uses limits has the table of `chassis.tables.create_rate_limits`. The table has only a hash of the person
@@ -28,7 +28,7 @@ reached = Counter(
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A rate limit: `burst` tries at once, and one more after each `refill`. `name` is used in the metric, the table
+    """A rate limit: `burst` attempts at once, and one more after each `refill`. `name` is used in the metric, the table
     and the alert."""
 
     name: str
@@ -40,11 +40,11 @@ class Rule:
 
     @property
     def seconds(self) -> int:
-        """After how many seconds one more try is allowed, if the limit was reached."""
+        """After how many seconds one more attempt is allowed, if the limit was reached."""
         return max(1, int(self.refill.total_seconds()))
 
     def is_spent(self, full_at: datetime, now: datetime) -> bool:
-        """Whether no try is left in a bucket that will be full at `full_at`. If `full_at` is later than the rule
+        """Whether no attempt is left in a bucket that will be full at `full_at`. If `full_at` is later than the rule
         allows, it was saved while a clock was wrong, and is ignored."""
         latest = now + self.burst * self.refill
         return latest - self.refill < full_at <= latest + WRONG
@@ -59,8 +59,8 @@ _IPV6_SUBSCRIBER = 64
 
 
 def subscriber(address: str) -> str:
-    """Return the network that a client's address belongs to, so that its tries are counted together. This is the whole
-    IPv4 address, or the /64 of an IPv6 address, within which a subscriber can change the address at will."""
+    """Return the network that a client's IP address belongs to, so that its attempts are counted together. This is the
+    whole IPv4 address, or the /64 of an IPv6 address, within which a subscriber can change the address at will."""
     try:
         parsed = ip_address(address)
     except ValueError:
@@ -78,10 +78,10 @@ _BURST = (
     " WHERE limits.rule = EXCLUDED.rule)"
 )
 _LATEST = f"({_NOW} + (EXCLUDED.full_at - {_NOW}) * {_BURST})"
-"""The SQL expression for the time at which a bucket will be full if all its tries are used up."""
+"""The SQL expression for the time at which a bucket will be full if all its attempts are used up."""
 
-# a bucket with no try left is not changed, and so it is not returned. A time that is later than the rule can reach is
-# ignored, as in `is_spent`
+# a bucket with no attempt left is not changed, and so it is not returned. A time that is later than the rule can reach
+# is ignored, as in `is_spent`
 _TAKE = text(
     f"""
     INSERT INTO rate_limits AS known (rule, key_hash, full_at)
@@ -122,8 +122,8 @@ _REMOVE_FULL = text(
 
 
 def take(session: Session, buckets: Iterable[Bucket], now: datetime) -> frozenset[Rule]:
-    """Count one try in each of these buckets, with one SQL statement. Return the rules whose limit was reached, so that
-    the caller refuses the try.
+    """Count one attempt in each of these buckets, with one SQL statement. Return the rules whose limit was reached, so
+    that the caller refuses the attempt.
 
     Call this before you check a guess. Then many guesses at the same time are counted one after the other, and none
     escapes the count.
@@ -136,7 +136,7 @@ def take(session: Session, buckets: Iterable[Bucket], now: datetime) -> frozense
 
 
 def put_back(session: Session, buckets: Iterable[Bucket]) -> None:
-    """Take back a try that was counted in these buckets, because the call turned out not to be a guess."""
+    """Refund an attempt that was counted in these buckets, because the call turned out not to be a guess."""
     given = sorted(buckets, key=lambda bucket: (bucket.rule.name, bucket.key_hash))
     if given:
         session.execute(_PUT_BACK, _columns(given))

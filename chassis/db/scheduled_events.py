@@ -1,4 +1,5 @@
-"""Runs work that has to happen at a certain time, called scheduled events. They are rows in the service's own database.
+"""A job scheduler in the database: runs work that has to happen at a certain time, called scheduled events. They are
+rows in the service's own database.
 
 A row is written in the transaction that creates the need. It is deleted in the transaction that does the work. So each
 event runs exactly once, even if a process dies. Any free replica takes it (`chassis.runtime.timer.on_due`).
@@ -28,8 +29,8 @@ BATCH = 100
 """How many scheduled events a replica runs before it reads the schedule again."""
 
 RETRY_DELAYS = (10, 60, 300, 1_800, 3_600)
-"""The pauses in seconds between the attempts to run a scheduled event that fails. The last one repeats, because an
-event is never given up."""
+"""The backoff in seconds between the attempts to run a scheduled event that fails. The last one repeats, because an
+event is never discarded."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,7 +201,7 @@ def _run(session: Session, name: str, row: Row[Any], handler: Handler, now: date
             handler(session, Due(row.key, row.due_at, json.loads(row.data)))
     except Exception:
         if session.invalidated:
-            # the database is away: this event is not the cause, and nothing can be written now
+            # the database is down: this event is not the cause, and nothing can be written now
             raise
         log.exception("scheduled %s of %s failed at attempt %d", name, row.key, row.attempts + 1)
         delay = RETRY_DELAYS[min(row.attempts, len(RETRY_DELAYS) - 1)]

@@ -1,4 +1,4 @@
-"""Records when a process was started with another version of the code or other settings than before
+"""The startup log: records when a process was started with another version of the code or other settings than before
 (`chassis.db.change_log`)."""
 
 from __future__ import annotations

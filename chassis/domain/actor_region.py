@@ -1,4 +1,4 @@
-"""Adds a region to the person who makes a call (the actor), for services whose work belongs to a region."""
+"""Adds a region to the actor (the caller of an RPC), for services whose work belongs to a region."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class PlacedActorProvider(ActorProvider):
 
 
 def _scopes_at(actor: Actor, region: str | None) -> tuple[str, ...]:
-    """Return the actor's scopes. A program of an unknown hall may neither see nor change cases, because it would be
+    """Return the actor's scopes. An API client of an unknown hall may neither see nor change cases, because it would be
     competent everywhere without a region."""
     if region is not None or actor.subject != actor.client:
         return actor.scopes

@@ -1,4 +1,5 @@
-"""Reports to the access log who has looked at a citizen's data, in the transaction that reads the data.
+"""The audit log of data access (the "access log"): reports who has accessed a citizen's data, in the transaction that
+reads the data.
 
 Accesses by the person themselves are not reported. A list that shows no form, note, name or text does not count as an
 access, and neither does a refusal, which shows nothing.
@@ -23,7 +24,7 @@ ONE_LOOK: Final = timedelta(minutes=10)
 """If somebody opens the same data again within this time, there is no second entry in the access log."""
 
 ONE_LOOK_OF_A_PROGRAM: Final = timedelta(days=1)
-"""If a program reads the same data again within this time, there is no second entry in the access log. Programs read
+"""If an API client reads the same data again within this time, there is no second entry in the access log. Clients read
 data very often, and an entry for each read would hide the accesses of people from the citizen."""
 
 CLERK: Final = "clerk"
@@ -32,7 +33,7 @@ _PROGRAMS: Final = (access.PROGRAM, access.PARTNER, access.CLIENT)
 
 @dataclass(frozen=True, slots=True)
 class Viewer:
-    """Somebody who looks at a citizen's data, with their role and the usual purpose of this role."""
+    """Somebody who accesses a citizen's data, with their role and the usual purpose of this role."""
 
     subject: str
     role: str
@@ -52,7 +53,7 @@ class Look:
 
 
 def viewer_of(actor: Actor, account: str, role_of: Callable[[], str]) -> Viewer | None:
-    """Return who looks at the data of this account, for the access log. Return None if it is the person themselves, on
+    """Return who accesses the data of this account, for the access log. Return None if it is the person themselves, on
     one of the platform's own channels. `role_of` returns the role in which staff see the data."""
     delegate = delegate_of(actor)
     if delegate is not None:

@@ -83,7 +83,7 @@ class Mainland:
     override: Override = field(default_factory=Override)
 
     def knows(self, year: int) -> bool:
-        # the library answers for any year, and knows its make-up days only if they are in this table
+        # the library returns days for any year, and knows its make-up days only if they are in this table
         return year in self.override.years or year in _public_holidays(MAINLAND).special_public_holidays
 
     def is_working(self, day: date) -> bool:
@@ -114,7 +114,7 @@ class Elsewhere:
 
 
 class Remembered:
-    """A calendar that remembers the days that were looked up. Every case needs some dozens of the same days."""
+    """A calendar that caches the days that were looked up. Every case needs some dozens of the same days."""
 
     def __init__(self, calendar: Calendar) -> None:
         self.knows = calendar.knows

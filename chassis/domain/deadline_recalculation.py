@@ -1,9 +1,10 @@
-"""Calculates time limits again after the calendar of working days has changed. Each limit is calculated only once.
+"""Recalculates deadlines (time limits) after the calendar of working days has changed. Each one is recalculated only
+once.
 
 The calendar changes when a day off is announced, or when a newer library has the days off of another year. Replicas
 then restart one after another. The one that started last has the calendar in force, which gets the next revision number
-in the service's database. Code that schedules a time limit writes the revision into its data (`marked`). A lower
-revision means that the limit was calculated before the change, or by a replica that has not restarted yet.
+in the service's database. Code that schedules a deadline writes the revision into its data (`marked`). A lower revision
+means that the deadline was calculated before the change, or by a replica that has not restarted yet.
 """
 
 from __future__ import annotations
@@ -27,11 +28,11 @@ from contracts.errors import ServiceUnavailable
 log = logging.getLogger(__name__)
 
 Count = Callable[[Session, str, Due], None]
-"""A function that calculates one time limit again and schedules it. It gets a database session, the name of the
-scheduled event, and the event."""
+"""A function that recalculates one deadline and schedules it. It gets a database session, the name of the scheduled
+event, and the event."""
 
 EVERY_SECONDS: Final = 10
-"""How many seconds pass between two searches for time limits that must be calculated again."""
+"""The interval between two searches for deadlines that must be recalculated."""
 MOST_SECONDS: Final = 5.0
 AT_ONCE: Final = 500
 _MARK, _FROM, _DAYS = "calendar", "from", "days"
@@ -62,13 +63,13 @@ def marked(calendars: Calendars, **data: Any) -> dict[str, Any]:
 
 
 def counted(calendars: Calendars, start: date, days: int, **data: Any) -> dict[str, Any]:
-    """Return the data for the scheduled event of a time limit. The limit has `days` working days after `start`. Both
-    are saved with the revision of the calendars, so that the limit can be calculated again."""
+    """Return the data for the scheduled event of a deadline. It lies `days` working days after `start`. Both are saved
+    with the revision of the calendars, so that the deadline can be recalculated."""
     return marked(calendars, **data, **{_FROM: start.isoformat(), _DAYS: days})
 
 
 def last_day(calendar: Calendar, data: dict[str, Any], before: date, today: date, *, may_move_back: bool) -> date:
-    """Return the last day of a time limit by a new calendar. By the former calendar it was `before`. `data` come from
+    """Return the last day of a time limit by a new calendar. By the previous calendar it was `before`. `data` come from
     `counted`.
 
     A limit that has passed stays as it is. A limit that becomes earlier leaves at least one whole working day, so a new
@@ -86,7 +87,7 @@ def last_day(calendar: Calendar, data: dict[str, Any], before: date, today: date
 def counted_again(
     calendars: Calendars, calendar: Calendar, data: dict[str, Any], last: date, today: date
 ) -> dict[str, Any]:
-    """Return the data for the scheduled event of a time limit that was calculated again and now ends on `last`.
+    """Return the data for the scheduled event of a time limit that was recalculated and now ends on `last`.
 
     Older data do not say how many working days the limit has. They get the number of working days from today.
     """
@@ -97,7 +98,7 @@ def counted_again(
 
 
 def is_outdated(calendars: Calendars, data: dict[str, Any]) -> bool:
-    """Whether a time limit has to be calculated again, because another calendar was used for it. This is also true in a
+    """Whether a deadline has to be recalculated, because another calendar was used for it. This is also true in a
     process that has just started and does not know the revision of its calendar yet."""
     has_just_started = bool(calendars.digest) and not calendars.revision
     return has_just_started or bool(data.get(_MARK, 0) < calendars.revision)
@@ -115,11 +116,11 @@ def is_in_force(database: Database, calendars: Calendars) -> bool:
 
 
 def count_anew(database: Database, calendars: Calendars, names: Sequence[str], count: Count) -> int:
-    """Calculate time limits again for which another calendar was used. `names` are the names of their scheduled events.
+    """Recalculate the deadlines for which another calendar was used. `names` are the names of their scheduled events.
     `count` is called for each of them in a transaction of its own. Return how many were done.
 
-    Other replicas do the same at the same time. Limits that are locked, or that fail, are left for the next run. So is
-    the rest after `MOST_SECONDS`, because a service that stops waits for this function.
+    Other replicas do the same at the same time. Deadlines that are locked, or that fail, are left for the next run. So
+    is the rest after `MOST_SECONDS`, because a service that stops waits for this function.
     """
     tried: set[tuple[str, str]] = set()
     done, until = 0, time.monotonic() + MOST_SECONDS

@@ -1,4 +1,4 @@
-"""The settings that services need if their work has time limits in working days."""
+"""The settings that services need if their work has deadlines (time limits) in working days."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def _require_calendar(file: Path) -> Path:
 
 def _from_json(value: Any) -> Any:
     """Read a setting that is written as JSON. pydantic could do this itself, but raises another kind of error then,
-    which hides the faults of other settings."""
+    which hides the errors of other settings."""
     return json.loads(value) if isinstance(value, str) else value
 
 

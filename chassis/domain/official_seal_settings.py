@@ -1,4 +1,4 @@
-"""The setting that says whether the city has a service that seals results."""
+"""The setting that says whether the city has a service that puts official electronic seals on results."""
 
 from __future__ import annotations
 

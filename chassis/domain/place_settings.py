@@ -1,4 +1,5 @@
-"""The setting for the file of places. Services need it if staff of a hall may work only for the hall's region."""
+"""The setting for the places file (halls, offices and regions). Services need it if staff of a hall may work only for
+the hall's region."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Reads the halls, the competent offices and the names of regions. These are a tenant's own data. They are read
-once."""
+"""Reads the places file: the halls, the competent offices and the names of regions. These are a tenant's own data. They
+are read once."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Makes SQL conditions for lists that show only the regions for which their reader is competent. This is the same rule
-as `contracts.regions.is_competent`."""
+"""Region filter: SQL conditions for lists that show only the regions for which their reader is competent. This is the
+same rule as `contracts.regions.is_competent`."""
 
 from __future__ import annotations
 

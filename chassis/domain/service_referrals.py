@@ -1,5 +1,5 @@
-"""Lists services that people look for on the platform, but that others offer. An entry names an office with its phone
-and hours, or leads to one of our own pages.
+"""Service referrals: services that people look for on the platform, but that others offer. An entry names an office
+with its phone and hours, or leads to one of our own pages.
 
 The file that comes with the release has what applies in the whole country. A tenant's own file of places adds to it or
 changes it, field by field.

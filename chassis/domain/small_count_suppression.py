@@ -1,4 +1,5 @@
-"""Hides and rounds counts, so that the public figures do not tell what a few people have said.
+"""Small-count suppression: hides and rounds counts, so that the public statistics do not reveal what a few people have
+said.
 
 A count below the smallest one that is shown is hidden, and every other count is rounded to a multiple of it. Hiding
 alone is not enough, because people could subtract all other departments, months or regions from their total. With
@@ -34,7 +35,7 @@ class Share(NamedTuple):
 @dataclass(frozen=True, slots=True)
 class Hiding:
     """The rules by which small counts are hidden. `smallest` is the smallest count that is shown. If it is 1, all
-    figures are exact."""
+    statistics are exact."""
 
     smallest: int
 
@@ -82,10 +83,10 @@ class Hiding:
         return round((low + high) / 2, 1) if high - low <= _SPREAD else None
 
     def worth(self, good: int, bad: int) -> float | None:
-        """Return the number by which places are ranked: the lower bound of the Wilson interval of the share of good
+        """Return the number by which venues are ranked: the lower bound of the Wilson interval of the share of good
         ratings.
 
-        A place with few ratings gets a low number, however good they are. Return None if its ratings are hidden.
+        A venue with few ratings gets a low number, however good they are. Return None if its ratings are hidden.
         """
         rated = self.shown(good + bad)
         if not rated:

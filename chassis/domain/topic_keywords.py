@@ -1,4 +1,4 @@
-"""Finds everyday words in what people have written. The words are in `everyday_words.yaml`.
+"""Topic keywords: finds everyday words in what people have written. The words are in `everyday_words.yaml`.
 
 Some mean the same as a reason that people can tick in the form for rating. `排队` and `queue` count like `long-wait`.
 """
@@ -41,7 +41,7 @@ def known() -> Words:
     read: dict[str, Any] = yaml_files.read_shipped(Path(__file__).parent / "everyday_words.yaml")
     lists = {**read["reasons"], **{topic: word["forms"] for topic, word in read["words"].items()}}
     topics = dict.fromkeys(read["fine"], "") | {form: topic for topic, forms in lists.items() for form in forms}
-    # of two words that begin at the same place, the longer one counts
+    # of two words that begin at the same offset, the longer one counts
     forms = "|".join(_pattern_of(form) for form in sorted(topics, key=len, reverse=True))
     names = {topic: word["name"] for topic, word in read["words"].items()}
     return Words(topics, re.compile(forms), names, frozenset(read["vague"]), frozenset(read["vague_in_searches"]))

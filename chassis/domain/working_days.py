@@ -1,4 +1,5 @@
-"""Calculates periods and ages as the law counts them: in China's time zone, in working days, calendar days or months.
+"""Calculates deadlines, periods and ages as the law counts them: in China's time zone, in working days, calendar days
+or months.
 
 The first day of a period is not counted, and the period ends with its last day (Civil Code, articles 201 and 202). This
 module uses no clock and no database, so rules may import it.

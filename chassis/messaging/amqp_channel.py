@@ -1,4 +1,4 @@
-"""Connections to the message broker on which a service both reads and publishes.
+"""AMQP connections and channels on which a service both consumes and publishes, with publisher confirms.
 
 Only one greenlet reads from a connection: the loop that drains it. The other greenlets only write, one at a time. The
 broker's confirmations and returned messages arrive in that loop.
@@ -78,7 +78,7 @@ class ResilientConsumer(ConsumerMixin):
     """
 
     hears: bool = False
-    """Whether all queues of the service are being read. It stays true while the broker is away, so that the process
+    """Whether all queues of the service are being read. It stays true while the broker is down, so that the process
     still counts as healthy."""
 
     _unread: tuple[Any, ...] = ()
@@ -125,7 +125,7 @@ class ResilientConsumer(ConsumerMixin):
         except AccessRefused:
             self.hears = False
             raise
-        # the service hears nothing until its queues are read
+        # the service receives nothing until its queues are read
         self.hears = False
 
     @contextmanager
@@ -218,7 +218,7 @@ class ConfirmingChannel:
         """Let a kombu consumer have up to `prefetch` messages that are not acknowledged yet.
 
         The consumer is cancelled and started again, because the broker reads this number only at the start. We do not
-        wait for answers, because a frozen broker would then block the loop that notices it.
+        wait for replies, because a frozen broker would then block the loop that notices it.
         """
         (queue,) = consumer.queues
         with self._lossy():
@@ -247,7 +247,7 @@ class ConfirmingChannel:
                     message.ack()
 
     def reject(self, message: Message) -> None:
-        """Refuse a message, so that it moves to the dead letters of its queue."""
+        """Reject a message, so that it moves to the dead letters of its queue."""
         with self._lossy():
             self._unsettled.discard(message.delivery_tag)
             message.reject(requeue=False)

@@ -1,7 +1,8 @@
-"""Declares exchanges, queues, retry queues, dead-letter queues and bindings at the message broker.
+"""The RabbitMQ topology: declares exchanges, queues, retry queues, dead-letter queues and bindings at the message
+broker.
 
-The process that needs them first declares them, which may be a relay (it publishes events) or a subscriber. To declare
-them again changes nothing.
+The process that needs them first declares them, which may be a relay (it publishes events) or a subscriber. Declaring
+is idempotent.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ def may_declare(connection: Any, queue: topology.Queue) -> bool:
 
 def _is_taken(connection: Any, refusal: int, act: Callable[[Any], None]) -> bool:
     """Call `act` with a new channel, and return whether the broker accepts what it does. Return False if the broker
-    answers with the code `refusal`, and raise any other error. The channel is new, because the broker closes a channel
+    responds with the code `refusal`, and raise any other error. The channel is new, because the broker closes a channel
     after a refusal."""
     channel = connection.channel()
     try:

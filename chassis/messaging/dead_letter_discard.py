@@ -16,7 +16,7 @@ from chassis.messaging.dead_letters import DeadLetter, DeadLetters
 
 def discard(letters: DeadLetters, letter: DeadLetter, database: Database | None) -> None:
     """Remove a dead letter, so that its event is never handled. `database` is that of the service that could not handle
-    it, or None for a department's program."""
+    it, or None for a department's client."""
     if database is not None and letter.envelope is not None:
         with database.transaction() as session:
             successor = inbox.skip(session, letter.envelope)

@@ -1,5 +1,5 @@
-"""Reads dead letters: events that a subscriber could not handle. An operator or the subscriber can send them to the
-queue again (redrive), or discard them.
+"""Reads dead-letter queues, which hold events that a subscriber could not handle. An operator or the subscriber can
+send them to the queue again (redrive), or discard them.
 
 To show a message we take it without acknowledging it. Messages that were not redriven or discarded go back when the
 channel closes.
@@ -94,7 +94,7 @@ class DeadLetters:
         channel.confirm_delivery()
 
     def take(self, wanted: Filter) -> list[DeadLetter]:
-        """Return the dead letters that fit `wanted`. The events of each case are in order. Nobody else can read them
+        """Return the dead letters that match `wanted`. The events of each case are in order. Nobody else can read them
         until this channel closes."""
         return sorted(
             (letter for letter in self.take_each() if wanted.matches(letter)), key=lambda letter: letter.order
@@ -130,7 +130,7 @@ class DeadLetters:
 
 @contextmanager
 def open_channel(amqp_uri: str) -> Iterator[Any]:
-    """Open a channel for dead letters. Raise `ServiceUnavailable("broker")` if the broker is gone, or if the connection
+    """Open a channel for dead letters. Raise `ServiceUnavailable("broker")` if the broker is down, or if the connection
     is lost inside the `with` block."""
     try:
         parameters = pika.URLParameters(amqp_uri)

@@ -1,5 +1,5 @@
-"""The history of events. It is the outbox, the table from which events are published, because published events stay
-there.
+"""The event history, partitioned by month. It is the outbox, the table from which events are published, because
+published events stay there.
 
 The table has one partition for each month of `created_at` (UTC), and each partition has its own unique indexes. A
 unique key over the whole table would have to contain `created_at`, and so would guarantee nothing. Within a month, the

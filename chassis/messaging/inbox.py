@@ -1,5 +1,5 @@
-"""The inbox: makes sure that each event has one effect, and that events about the same subject, such as a case, are
-handled in order. It does not matter which replica gets them, and how often.
+"""The inbox pattern (idempotent consumer): makes sure that each event has one effect, and that events about the same
+subject, such as a case, are handled in order. It does not matter which replica gets them, and how often.
 
 For each source and subject, a cursor row says how far the events are handled. The handler's transaction locks this row.
 An event that was handled before is a duplicate, and is dropped. The next event is handled. A later one is parked in a

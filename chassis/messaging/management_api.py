@@ -1,4 +1,4 @@
-"""Connects to the HTTP API of the broker's management plugin."""
+"""The client for the HTTP API of RabbitMQ's management plugin."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from chassis.net.ca_bundle import authorities_for
 def client(url: str, seconds: float) -> httpx2.Client:
     """Return an HTTP client for the broker's management plugin. `url` is `http[s]://user:password@host:port`.
 
-    The account is sent in a header. In the address it would appear in every error message, and so in the logs. The
-    broker is in the same network, so proxy settings are ignored.
+    The account is sent in a header. In the URL it would appear in every error message, and so in the logs. The broker
+    is in the same network, so proxy settings are ignored.
     """
     address = httpx2.URL(url)
     return httpx2.Client(

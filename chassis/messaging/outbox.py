@@ -1,5 +1,5 @@
-"""The outbox, a table of events that are to be published. A command adds an event in the same transaction as the change
-that the event reports. The relay, a process of its own, publishes it."""
+"""The transactional outbox, a table of events that are to be published. A command adds an event in the same transaction
+as the change that the event reports. The relay, a process of its own, publishes it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Asks the relay, which publishes events, to send a part of the event history to one queue again.
+"""Event replays: asks the relay, which publishes events, to send a part of the event history to one queue again.
 
 The request is a row in the publisher's database. So it is committed or rolled back together with the transaction that
 makes it.

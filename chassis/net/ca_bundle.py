@@ -1,4 +1,4 @@
-"""Reads the certificate authorities that our HTTP clients trust.
+"""The CA bundle: reads the certificate authorities that our HTTP clients trust.
 
 A client without an SSL context reads all authorities of this machine for itself. That takes as long as loading a large
 module, and a megabyte of memory. So a process reads them once, and only if it talks to somebody over TLS.
@@ -23,7 +23,7 @@ def authorities(*, trust_env: bool = True) -> ssl.SSLContext:
 
 
 def authorities_for(*urls: str, trust_env: bool = True) -> ssl.SSLContext:
-    """Return an SSL context for a client that talks only to these addresses. If none of them uses TLS, no certificate
+    """Return an SSL context for a client that talks only to these URLs. If none of them uses TLS, no certificate
     authorities are read, and the client trusts nobody."""
     has_tls = any(url.casefold().startswith("https:") for url in urls)
     return authorities(trust_env=trust_env) if has_tls else _nobody()

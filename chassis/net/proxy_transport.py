@@ -1,5 +1,5 @@
-"""Lets HTTP clients use the proxy that the environment names, if there is one. This is for clients that talk to others:
-providers, registers, stores.
+"""Transports that let HTTP clients use the outbound proxy that the environment names, if there is one. This is for
+clients that talk to third parties: providers, registers, stores.
 
 The platform's own processes are in one network. Clients that talk only to them have `trust_env=False` instead.
 """
@@ -38,15 +38,15 @@ class _Transports(Generic[TransportT]):
             try:
                 self.made[proxy] = self._make(proxy)
             except ValueError as error:
-                # without the proxy's address, which may contain a password
+                # without the proxy's URL, which may contain a password
                 log.warning("%s cannot be reached: %s", request.url.host, _OTHER_KIND)
                 raise httpx2.ProxyError(_OTHER_KIND) from error
         return self.made[proxy]
 
 
 class Proxied(httpx2.BaseTransport):
-    """An HTTP transport that uses a proxy if the environment names one for the address. `make` returns the transport
-    for a proxy's address, or for None if no proxy is used."""
+    """An HTTP transport that uses a proxy if the environment names one for the URL. `make` returns the transport for a
+    proxy's URL, or for None if no proxy is used."""
 
     def __init__(self, make: Callable[[str | None], httpx2.BaseTransport]) -> None:
         self._transports = _Transports(make)
@@ -60,8 +60,8 @@ class Proxied(httpx2.BaseTransport):
 
 
 class AsyncProxied(httpx2.AsyncBaseTransport):
-    """An HTTP transport for asyncio that uses a proxy if the environment names one for the address. `Proxied` is the
-    same without asyncio."""
+    """An HTTP transport for asyncio that uses a proxy if the environment names one for the URL. `Proxied` is the same
+    without asyncio."""
 
     def __init__(self, make: Callable[[str | None], httpx2.AsyncBaseTransport]) -> None:
         self._transports = _Transports(make)

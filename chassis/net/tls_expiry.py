@@ -1,4 +1,4 @@
-"""Finds out when the certificate of a server ends. Everybody who connects is refused from then on."""
+"""Monitors when the TLS certificate of a server expires. Every connection is refused from then on."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ _ends = Gauge("onehall_certificate_ends_timestamp", "When the certificate of a s
 
 
 def named_in(addresses: Iterable[str]) -> dict[str, tuple[str, int]]:
-    """Return host and port of those addresses that begin with TLS, by a name for people. The name has the port, too, if
-    a host has several, because each may show another certificate."""
+    """Return host and port of those URLs that use TLS, by a readable name. The name has the port, too, if a host has
+    several, because each may present another certificate."""
     parts = [urlsplit(address) for address in addresses]
     servers = {
         (each.hostname, each.port or _PORTS[each.scheme]) for each in parts if each.scheme in _PORTS and each.hostname
@@ -36,7 +36,7 @@ def named_in(addresses: Iterable[str]) -> dict[str, tuple[str, int]]:
 
 
 def end_of(host: str, port: int) -> datetime:
-    """Return when the certificate of this server ends. Raise `OSError` if it does not answer."""
+    """Return when the certificate of this server expires. Raise `OSError` if it does not respond."""
     # do not check the certificate, so that an expired one can be read, too. This is safe, because nothing is sent over
     # this connection
     context = ssl.create_default_context()

@@ -1,8 +1,7 @@
-"""Remembers the state of everything outside this process that it depends on, such as its database, the broker and the
-mail server.
+"""Passive health checks of this process's dependencies, such as its database, the broker and the mail server.
 
-Code that uses one of these parts records here whether it has worked. `onehall doctor` reads the state at `/statusz`
-(`chassis.observability.statusz`). So showing the state causes no requests to the parts.
+Code that uses a dependency records here whether it has worked. `onehall doctor` reads the status at `/statusz`
+(`chassis.observability.statusz`). So showing the status causes no requests to the dependencies.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ SCANNER = "virus scanner"
 SEALS = "seal service"
 
 BLOCKED = "accepts-no-messages"
-"""The fault of a broker that has a memory or disk alarm."""
+"""The error code of a broker that has a memory or disk alarm."""
 
 
 def provider(name: str) -> str:
@@ -50,17 +49,17 @@ def upstream(name: str) -> str:
 
 
 def office(name: str) -> str:
-    """Return the name under which it is recorded whether an upstream (an external login) still tells us who works at
-    its office."""
+    """Return the name under which it is recorded whether an upstream (an external login) still reports who works at its
+    office."""
     return f"office {name}"
 
 
 @dataclass(frozen=True, slots=True)
 class Sight:
-    """The state in which a part outside this process, such as the database, was when it was last used.
+    """The status of a dependency, such as the database, when it was last used.
 
-    `fault` is a word such as `read-only`, or None if the part worked. It is never the text of an error, because that
-    may name a person. `since` is when this state began, and `at` when it was last seen.
+    `fault` is an error code such as `read-only`, or None if the dependency worked. It is never the text of an error,
+    because that may name a person. `since` is when this status began, and `at` when it was last seen.
     """
 
     fault: str | None
@@ -88,8 +87,8 @@ _seen: dict[str, Sight | None] = {}
 
 
 def expect(*parts: str) -> None:
-    """Register the parts, such as the database, that this process depends on. Otherwise the state would not show them
-    before their first use, which may be much later."""
+    """Register the dependencies, such as the database, of this process. Otherwise the status would not show them before
+    their first use, which may be much later."""
     for part in parts:
         _seen.setdefault(part, None)
 
@@ -104,8 +103,8 @@ def fails(part: str, fault: str) -> None:
 
 @contextmanager
 def using(part: str, away: type[Exception] | tuple[type[Exception], ...]) -> Iterator[None]:
-    """Record whether a part, such as the database, works. It works if the `with` block succeeds, and fails if the block
-    raises one of the errors in `away`."""
+    """Record whether a dependency, such as the database, works. It is up if the `with` block succeeds, and down if the
+    block raises one of `errors`."""
     try:
         yield
     except away as error:
@@ -115,18 +114,18 @@ def using(part: str, away: type[Exception] | tuple[type[Exception], ...]) -> Ite
 
 
 def word_of(error: BaseException) -> str:
-    """Return one word for an error, which says its kind. The text of the error is not used, because it may contain an
+    """Return a short code for the kind of an error. The text of the error is not used, because it may contain an
     address or a name."""
     return _ERRORS.get(getattr(error, "errno", None) or 0, type(error).__name__)
 
 
 @contextmanager
 def timed(part: str, faults: type[Exception] | tuple[type[Exception], ...] = Exception) -> Iterator[None]:
-    """Measure for Prometheus how long one request to a part, such as the database, takes, and whether it fails. It has
-    failed if the `with` block raises one of the errors in `faults`."""
+    """Measure for Prometheus how long one request to a dependency, such as the database, takes, and whether it fails.
+    It has failed if the `with` block raises one of `errors`."""
     if part not in _timed:
         _timed.add(part)
-        # the counter must exist before the first fault, or Prometheus does not see this fault
+        # the counter must exist before the first failure, or Prometheus does not see this failure
         _seconds.labels(part, _FAILED)
     began, outcome = time.perf_counter(), _ANSWERED
     try:
@@ -143,7 +142,8 @@ def seen() -> dict[str, Sight | None]:
 
 
 def seconds_unused(part: str) -> float:
-    """Return how many seconds ago a part, such as the mail server, was last used. This is infinite if it never was."""
+    """Return how many seconds ago a dependency, such as the mail server, was last used. This is infinite if it never
+    was."""
     sight = _seen.get(part)
     return (clock.now() - sight.at).total_seconds() if sight else float("inf")
 

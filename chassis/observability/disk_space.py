@@ -1,4 +1,4 @@
-"""How much is free on the disk on which this process runs. With Compose, all data is there, too."""
+"""The free space on the disk on which this process runs. With Compose, all data is there, too."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The small HTTP server of every process except the gateway. It serves `/metrics`, `/statusz`, `/healthz`,
-`/readyz`, and the routes that a process adds.
+"""The small HTTP server of every process except the gateway. It serves `/metrics`, `/statusz`, the health checks
+`/healthz` and `/readyz`, and the routes that a process adds.
 
 This is the standard library's threading server. Its threads are real threads in the relay, and greenlets under
 eventlet.
@@ -29,13 +29,13 @@ _SECONDS_TO_END = 2
 
 
 class Server(ThreadingMixIn, WSGIServer):
-    """An HTTP server that uses no processor time while nobody asks. The library's own `serve_forever` would wake the
-    process twice a second to see whether it must end."""
+    """An HTTP server that uses no processor time while it is idle. The library's own `serve_forever` would wake the
+    process twice a second to see whether it must stop."""
 
     daemon_threads = True
     # a hundred people may ask about a slow upstream at the same moment
     request_queue_size = 128
-    # a client that keeps its connection open must not delay the end of the server
+    # a client that keeps its connection open must not delay the shutdown of the server
     block_on_close = False
     _is_ending = False
 
@@ -59,11 +59,11 @@ class _Handler(WSGIRequestHandler):
     protocol_version = "HTTP/1.1"
 
     def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
-        """Do not log requests, because Prometheus and the health probes ask every few seconds."""
+        """Do not log requests, because Prometheus and the health probes poll every few seconds."""
 
 
 def check(passes: Check) -> Application:
-    """Return the handler for a health probe. It answers 200 if `passes()` is true, and 503 otherwise."""
+    """Return the handler for a health probe. It responds with 200 if `passes()` is true, and 503 otherwise."""
 
     def answer(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
         healthy = passes()
@@ -77,10 +77,10 @@ def _tell_status(_: dict[str, Any], start_response: StartResponse) -> Iterable[b
 
 
 def as_json(content: object) -> bytes:
-    """Write the answer to a call as JSON. Raise `TypeError` or `ValueError` if that is not possible.
+    """Serialise a response as JSON. Raise `TypeError` or `ValueError` if that is not possible.
 
     orjson is ten times as fast as the standard library. What it refuses, such as a very large number, is left to that.
-    Times and dataclasses are refused by both: each answer says itself how it writes them.
+    Times and dataclasses are refused by both: each response decides itself how it writes them.
     """
     try:
         return orjson.dumps(content, option=orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_PASSTHROUGH_DATACLASS)
@@ -96,7 +96,7 @@ def respond_json(start_response: StartResponse, status: str, content: object) ->
 
 def serve(host: str, port: int, routes: dict[str, Application]) -> Server:
     """Start the HTTP server in the background. It serves `routes` (by path prefix), `/metrics` and `/statusz`, until
-    `end()` is called."""
+    `stop()` is called."""
     table = {"/metrics": make_wsgi_app(), statusz.PATH: _tell_status, **routes}
 
     def dispatch(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:

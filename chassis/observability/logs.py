@@ -1,4 +1,4 @@
-"""Writes log lines as JSON to standard error. Each line has the ids of its request."""
+"""Structured logging: writes log lines as JSON to standard error. Each line has the ids of its request."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ def configure(process: str, level: int = logging.INFO) -> None:
     logging.basicConfig(level=level, handlers=[handler], force=True)
     # our lines have none of this, and looking it up takes a third of the time of a line
     logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
-    # these loggers write one line for each call, some with its whole address, and the metrics show the same better
+    # these loggers write one line for each request, some with its whole URL, and the metrics show the same better
     logging.getLogger("nameko").setLevel(logging.ERROR)
     for noisy in ("amqp", "pika", "aiormq", "aio_pika", "httpx2", "httpcore2", "alembic"):
         logging.getLogger(noisy).setLevel(logging.WARNING)

@@ -1,4 +1,5 @@
-"""Shows the state of a process at `/statusz`, for `onehall doctor`. Like `/metrics`, this address is not public."""
+"""The status endpoint: shows the state of a process at `/statusz`, for `onehall doctor`. Like `/metrics`, this path is
+not public."""
 
 from __future__ import annotations
 
@@ -21,7 +22,7 @@ CALENDAR_KNOWN_UNTIL = "calendar_known_until"
 
 CLOCK_AHEAD = "clock_ahead"
 """The entry that says how many seconds this machine's clock is ahead of the database's (`chassis.util.clock`). It is
-null if the process has not heard that clock."""
+null if the process has not read that clock."""
 
 DISK_FREE = "disk_free"
 """The entry that says what is free on the disk of the process (`chassis.observability.disk_space.Free`)."""

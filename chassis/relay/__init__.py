@@ -1,2 +1,2 @@
-"""The relay: a process that sends the events of one service from its outbox table to the message broker. Each service
-that publishes events has one. It uses neither Nameko nor eventlet."""
+"""The outbox relay: a process that sends the events of one service from its outbox table to the message broker. Each
+service that publishes events has one. It uses neither Nameko nor eventlet."""

@@ -1,5 +1,5 @@
-"""Writes many messages to the broker at once, which makes publishing much cheaper. pika makes three writes and about
-two dozen calls for each message.
+"""Batch publishing: writes many messages to the broker at once, which makes publishing much cheaper. pika makes three
+writes and about two dozen calls for each message.
 
 The bytes here still come from pika. But parts that are the same for many messages are made only once: the method for a
 routing key, and the header for the size of a body, except for the event's id in it.

@@ -1,6 +1,7 @@
-"""Finds out up to which event a queue has surely been handled, by counting again and again how many events wait in it.
+"""Consumer progress (a low watermark): finds out up to which event a queue has surely been handled, by polling how many
+events wait in it.
 
-The broker tells how many events wait, but not which ones. This module finds a position in the event history before
+The broker reports how many events wait, but not which ones. This module finds a position in the event history before
 which no event can be waiting. If the queue is lost, it is filled again from there. In doubt it gets too many events
 again, never too few, because subscribers drop repeated events by their ids.
 
@@ -18,8 +19,8 @@ Two things are known about an event that waits:
    from that time. Events that return from retry queues or dead letters stand behind younger ones. While there are any,
    only the first rule holds.
 
-Dead letters are counted apart, because they may wait for months. `chassis.relay.dead_letter_positions` finds out which
-events they are.
+Dead letters are counted separately, because they may wait for months. `chassis.relay.dead_letter_positions` finds out
+which events they are.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Finds out which events of the history are dead letters of a queue.
 
-Dead letters may wait for months until somebody looks at them. So they are counted apart: a queue has handled everything
-up to some position, except these events (`chassis.relay.consumer_progress`). If the queue is lost with its dead
-letters, they are sent to it again, and besides them only what was not handled.
+Dead letters may wait for months until somebody looks at them. So they are counted separately: a queue has handled
+everything up to some position, except these events (`chassis.relay.consumer_progress`). If the queue is lost with its
+dead letters, they are sent to it again, and besides them only what was not handled.
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ class DeadPositions:
             return None
         bodies = self._take(queue)
         if bodies is not None and len(bodies) != waiting.dead:
-            # somebody else is reading some of them, or the number is too old. The next look may find all
+            # somebody else is reading some of them, or the number is too old. The next poll may find all
             return None
         if bodies is None:
             self._readings[queue.name] = _Reading(waiting.dead, frozenset(), position, now)

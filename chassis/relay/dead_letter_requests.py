@@ -1,5 +1,5 @@
-"""Does what the owners of subscriptions have asked for: it puts dead letters back into the queue, drops them, or sends
-one event.
+"""Carries out the requests of subscriptions' owners: it redrives dead letters (puts them back into the queue), drops
+them, or sends one event.
 
 It reads the dead letters in `<queue>.dead` only when somebody has asked for it. Those that were not chosen go back, and
 the broker counts one more delivery for them. If the relay is killed between publishing and acknowledging, the event
@@ -106,7 +106,7 @@ class Settler:
             if done % PIECE == 0:
                 self._store.save_done(request, done)
             yield
-        # save the number now, because the next look at the queues may be half a minute away
+        # save the number now, because the next check of the queues may be half a minute away
         self._store.save_dead({queue.name: found - len(chosen)})
         self._store.finish_request(request, request.done + len(chosen))
         log.info("%s: %s of %s dead letters, request %s", queue.name, request.action, len(chosen), request.id)

@@ -1,7 +1,8 @@
-"""Stores the filters that subscriptions had before their owners changed them, in the publisher's database.
+"""The filter history (the table `former_filters`): stores the filters that subscriptions had before their owners
+changed them, in the publisher's database.
 
-Each former filter applies up to one position of the event history. So we always use the same filter for an event: when
-it is published, when a queue gets the history, and when we count back which events wait in a queue.
+Each previous filter applies up to one position of the event history. So we always use the same filter for an event:
+when it is published, when a queue gets the history, and when we count back which events wait in a queue.
 
 Positions begin at 1, so a filter that applied up to 0 is used for no event. It still counts as a change that its owner
 has made.
@@ -21,7 +22,7 @@ _LAST = 2**63 - 1
 """A number that is higher than every position in the event history. It means that a filter has no end."""
 
 OF_SUBSCRIPTION = f"queue = '{topology.SUBSCRIPTION_PREFIX}' || owner || '.' || name"
-"""The SQL condition that finds the subscription to which a former filter belongs."""
+"""The SQL condition that finds the subscription to which a previous filter belongs."""
 
 # one statement reads both tables, because a filter may be changed between two statements
 _OPEN = f"""
@@ -77,7 +78,7 @@ class Judge:
 
 
 class FormerFilters:
-    """Reads and changes the table of former filters. `cursor` must belong to a connection in autocommit mode."""
+    """Reads and changes the table of previous filters. `cursor` must belong to a connection in autocommit mode."""
 
     def __init__(self, cursor: Any) -> None:
         self._cursor = cursor
@@ -133,14 +134,15 @@ class FormerFilters:
         return Judge(former[0][0] if former else queue.patterns)
 
     def patterns(self, queue: topology.Queue) -> list[str]:
-        """Return all patterns by which a queue may still be bound at the broker, including those of former filters."""
+        """Return all patterns by which a queue may still be bound at the broker, including those of previous
+        filters."""
         if not _is_changeable(queue):
             return list(queue.patterns)
         former = self._rows("SELECT DISTINCT unnest(patterns) FROM former_filters WHERE queue = %s", queue.name)
         return list({*queue.patterns, *(pattern for (pattern,) in former)})
 
     def forget(self, queue: topology.Queue) -> None:
-        """Delete the former filters of a queue, because another subscription may get its name."""
+        """Delete the previous filters of a queue, because another subscription may get its name."""
         self._cursor.execute("UPDATE former_filters SET until = 0 WHERE queue = %s", (queue.name,))
 
     def _rows(self, statement: str, *values: object) -> list[Any]:
@@ -151,5 +153,5 @@ class FormerFilters:
 
 def _is_changeable(queue: topology.Queue) -> bool:
     """Whether a queue belongs to a subscription, so that its filter can change. Other publishers' databases do not even
-    have the table of former filters."""
+    have the table of previous filters."""
     return queue.name.startswith(topology.SUBSCRIPTION_PREFIX)

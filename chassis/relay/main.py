@@ -1,4 +1,5 @@
-"""Publishes the events of one service until SIGTERM: `python -m chassis.relay <service>`."""
+"""The relay's entry point, with leader election. It publishes the events of one service until SIGTERM: `python -m
+chassis.relay <service>`."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Everything that the leading relay does besides publishing: it starts, changes and ends subscriptions, settles their
-dead letters, sends the history to queues, watches the queues, and keeps the history.
+"""Maintenance: everything that the leading relay does besides publishing: it starts, changes and ends subscriptions,
+settles their dead letters, sends the history to queues, watches the queues, and applies the retention of the history.
 
 This is one thread with its own connections to the broker and the database, so that it never delays publishing.
 """
@@ -149,7 +149,7 @@ class Upkeep:
 
     def _look_when_due(self) -> None:
         position = self._publisher.position
-        # a queue is surely empty only after so many looks (`chassis.relay.consumer_progress`)
+        # a queue is surely empty only after so many polls (`chassis.relay.consumer_progress`)
         is_quiet = self._quiet_looks > QUIET_LOOKS and position == self._seen_position
         if time.monotonic() - self._looked_at < scaled(QUIET_LOOK_SECONDS if is_quiet else LOOK_SECONDS):
             return
@@ -166,7 +166,7 @@ class Upkeep:
             self._seen_position = position
             dependency_health.works(dependency_health.BROKER_MANAGEMENT)
             metrics.relay_looked.labels(self._source).set_to_current_time()
-        # counted from the end of the look, because a look that takes long must leave time for replays
+        # counted from the end of the check, because a check that takes long must leave time for replays
         self._looked_at = time.monotonic()
 
     def _note_alarms(self) -> None:

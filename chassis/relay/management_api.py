@@ -1,5 +1,4 @@
-"""Reads from the broker's management plugin which queues and bindings exist, and how many messages wait in each
-queue."""
+"""Reads from RabbitMQ's management API which queues and bindings exist, and how many messages wait in each queue."""
 
 from __future__ import annotations
 
@@ -30,7 +29,7 @@ class Depth:
 
 @dataclass(frozen=True, slots=True)
 class Broker:
-    """What the broker's management plugin has said about all queues at one moment.
+    """What the broker's management plugin has reported about all queues at one moment.
 
     `queues`, their `arguments` and `bindings` (source, queue, routing key) are up to date. The numbers of messages are
     the last ones that each quorum queue has reported, which it does every 5 s. Both numbers of a queue are from the
@@ -84,7 +83,7 @@ class Management:
 
 
 def _told(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
-    """Build one JSON object of the plugin's answer from its pairs, in which a name may appear twice.
+    """Build one JSON object of the plugin's response from its pairs, in which a name may appear twice.
 
     RabbitMQ 4.0 to 4.2 give two values for the `state` of a quorum queue and for its `online` replicas. One comes from
     the queue's processes, and the other is assumed because their nodes run. The worse value is the true one.

@@ -1,5 +1,5 @@
-"""Publishes events while this relay is the leader: it reads the outbox table, sends hundreds of events before it waits
-for the broker's confirmation, and marks the rows that were confirmed.
+"""The outbox publisher. It publishes events while this relay is the leader: it reads the outbox table, sends hundreds
+of events before it waits for the broker's confirmation, and marks the rows that were confirmed.
 
 Everything except the database runs on pika's event loop. The database has a thread of its own. So reading and marking
 overlap with publishing, and heartbeats continue while a statement takes long. A replay (sending a part of the history
@@ -81,7 +81,7 @@ class Publisher:
         """This is set when publishing begins. It is also set when publishing has ended or failed, so that nobody waits
         for ever."""
         self.answered = time.monotonic()
-        """The time at which the database last answered."""
+        """The time at which the database last responded."""
         self._database = ThreadPoolExecutor(1, thread_name_prefix="database")
         self._connection = Connection(
             connection_parameters(amqp_uri),
@@ -184,7 +184,7 @@ class Publisher:
 
     def _end(self) -> None:
         """Close the connection to the broker and end the event loop. The loop ends even if a frozen broker does not
-        answer."""
+        respond."""
         if self._ending:
             return
         self._ending = True
@@ -287,9 +287,9 @@ class Publisher:
             self._pump()
 
     def _tell_quiet(self, quiet: Future[int]) -> None:
-        """Tell the thread that has called `pause` that publishing has stopped.
+        """Notify the thread that has called `pause` that publishing has stopped.
 
-        First the database must answer on the leader's connection. A relay that has lost this connection is not the
+        First the database must respond on the leader's connection. A relay that has lost this connection is not the
         leader any more, and must not change queues or bindings.
         """
 

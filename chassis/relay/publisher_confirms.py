@@ -1,4 +1,4 @@
-"""Keeps track of published messages that the broker has not confirmed yet."""
+"""Publisher confirms: keeps track of published messages that the broker has not confirmed yet."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Remembers how many events were waiting in each queue, so that operators see which queue grows and since when."""
+"""Queue depths: remembers how many events were waiting in each queue, so that operators see which queue grows and since
+when."""
 
 from __future__ import annotations
 
@@ -47,7 +48,7 @@ class Depths:
         event that was found by counting back from `position`. It is None if that event is too far back.
 
         The broker's numbers are up to 5 s old, so counting back finds too recent an event while others are being
-        published. But if no program has taken an event since the last count, the oldest one is still the same.
+        published. But if no consumer has taken an event since the last count, the oldest one is still the same.
         """
         depth = self._queues[queue]
         before, is_exact = depth.oldest_at, counted is not None and position == depth.position
@@ -84,6 +85,6 @@ def _view(name: str, depth: _Depth) -> dict[str, Any]:
 
 
 def _is_untouched(before: Waiting, now: Waiting) -> bool:
-    """Whether no program has taken an event from a queue between two counts. A program that is reading has
+    """Whether no consumer has taken an event from a queue between two counts. A consumer that is reading has
     unacknowledged events."""
     return 0 < before.total <= now.total and not (before.in_hand or now.in_hand or before.retrying or now.retrying)

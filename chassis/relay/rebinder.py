@@ -1,8 +1,8 @@
-"""Gives a subscription's queue another filter, so that no event is missing or comes twice.
+"""Rebinds a subscription's queue to another filter, so that no event is missing or comes twice.
 
 A change of a filter is a row between the events of the outbox table (`former_filters`). All events that were committed
 before it are published, and none that came after. Then publishing stops for a moment, and the queue's bindings are
-changed. So the position at this moment separates the events that obey the former filter from those that obey the new
+changed. So the position at this moment separates the events that obey the previous filter from those that obey the new
 one.
 """
 
@@ -30,7 +30,7 @@ class Rebinder:
         self._publisher = publisher
 
     def restore(self) -> None:
-        """Bind queues by their former filters again if a change of their filter was not finished. The last leader may
+        """Bind queues by their previous filters again if a change of their filter was not finished. The last leader may
         have died in the middle of it. Call this before anything is published."""
         for change in self._store.changes():
             self._bind(change.after, change.before)

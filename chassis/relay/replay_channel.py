@@ -1,5 +1,5 @@
-"""A channel that sends events from the history to one queue only. They go through the queue's own exchange, named
-`back`."""
+"""The AMQP channel for replays, which sends events from the history to one queue only. They go through the queue's own
+exchange, named `back`."""
 
 from __future__ import annotations
 

@@ -67,7 +67,7 @@ _LOWER_MARK = """
 WITH dead AS (UPDATE queue_dead_letters SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s)
 UPDATE queue_positions SET handled = %(position)s, except_last = 0 WHERE queue = %(queue)s
 """
-# a relay of a former release does not know the second table. It saves a mark only while there are no dead letters, so
+# a relay of a previous release does not know the second table. It saves a mark only while there are no dead letters, so
 # the further mark is right
 _KNOWN = """
 SELECT queue, position, CASE WHEN dead.handled >= known.handled

@@ -1,5 +1,5 @@
-"""Sends events from the history to queues. This is needed when a queue is new or was lost, and when somebody asks for a
-part of the history again.
+"""Replays events from the history to queues. This is needed when a queue is new or was lost, and when somebody asks for
+a part of the history again.
 
 A new or lost queue gets the history from some position on, and then all new events, without gaps, duplicates or events
 in the wrong order. At first it is bound to nothing, and gets almost all events of the history. Then publishing stops

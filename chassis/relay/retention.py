@@ -1,5 +1,6 @@
-"""Makes and drops the monthly partitions of the event history. Those for the months ahead are made, and those that are
-older than `ONEHALL_HISTORY_MONTHS` allows are dropped. It also deletes replays that finished long ago."""
+"""Retention of the event history: creates and drops its monthly partitions. Those for the months ahead are created, and
+those that are older than `ONEHALL_HISTORY_MONTHS` allows are dropped. It also deletes replays that finished long
+ago."""
 
 from __future__ import annotations
 

@@ -1,5 +1,4 @@
-"""The settings of a relay, the process that publishes a service's events. The address of its database is not among
-them."""
+"""The settings of a relay, the process that publishes a service's events. The URL of its database is not among them."""
 
 from __future__ import annotations
 

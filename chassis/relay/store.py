@@ -1,5 +1,5 @@
 """Reads events from the outbox table and marks those that were published. It uses one database connection, which also
-holds the lock that makes this relay the leader."""
+holds the advisory lock that makes this relay the leader."""
 
 from __future__ import annotations
 

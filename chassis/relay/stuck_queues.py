@@ -14,7 +14,7 @@ STUCK_SECONDS = 60.0
 restarts brings up its queues one after the other, and a long one may take minutes."""
 
 BLIND_SECONDS = 90.0
-"""After this time without a check, nobody knows what has happened to the queues, and `STUCK_SECONDS` are counted anew.
+"""After this time without a check, nobody knows what has happened to the queues, and `STUCK_SECONDS` are counted again.
 A relay does not check while another one leads, nor for a minute while it waits for a queue
 (`replayer.TIMEOUT_SECONDS`)."""
 
@@ -28,8 +28,8 @@ class Stuck:
         self._since = self._looked_at = float("-inf")
 
     def look(self, queues: Sequence[Mapping[str, Any]], now: float) -> frozenset[str]:
-        """Return the names of the queues that are stuck. `queues` is what the management plugin says about all queues,
-        and `now` a time in seconds."""
+        """Return the names of the queues that are stuck. `queues` is what the management plugin reports about all
+        queues, and `now` a time in seconds."""
         down = _down(queues)
         if down != self._down or now - self._looked_at > BLIND_SECONDS:
             self._down, self._since = down, now
@@ -39,7 +39,7 @@ class Stuck:
 
 def _down(queues: Sequence[Mapping[str, Any]]) -> frozenset[str]:
     """Return the queues without a majority of their replicas, although all their nodes run. A node surely runs if
-    another queue is up there. If no queue is up there, the whole node has a fault, or it is just starting."""
+    another queue is up there. If no queue is up there, the whole node has failed, or it is just starting."""
     quorum = [queue for queue in queues if queue.get("members")]
     running = {node for queue in quorum for node in queue.get("online") or ()}
     return frozenset(

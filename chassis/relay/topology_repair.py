@@ -1,8 +1,8 @@
-"""Compares the queues and bindings at the broker with those that should exist, restores what was lost, and measures
-every queue.
+"""Repairs the broker's topology: compares the queues and bindings at the broker with those that should exist, restores
+what was lost, and measures every queue.
 
 When an event is published, the broker reports only if it reached no queue at all. It does not report that one of
-several queues or bindings is lost, so we look for it here. What is lost is restored by sending the queue a part of the
+several queues or bindings is lost, so we check for it here. What is lost is restored by sending the queue a part of the
 history again, and then new events. A lost queue begins at the position up to which it was surely handled
 (`chassis.relay.consumer_progress`). A queue that has only missed events begins at the position where it was last
 complete.
@@ -57,7 +57,7 @@ class Watch:
 
     def look(self, queues: Collection[topology.Queue], from_outside: Iterable[topology.Queue] = ()) -> bool:
         """Check all queues, and restore those that are incomplete. Return True if every queue is complete and empty,
-        except for dead letters. Raise `httpx2.HTTPError` if the broker's management plugin does not answer."""
+        except for dead letters. Raise `httpx2.HTTPError` if the broker's management plugin does not respond."""
         position = self._publisher.position
         seen = self._management.look()
         self._replayer.down = frozenset(name for name, depth in seen.queues.items() if depth is None)

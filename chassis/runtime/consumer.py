@@ -1,5 +1,5 @@
-"""Reads the events for a Nameko service from RabbitMQ, and calls the handler of each. There is one queue for each
-service that publishes events.
+"""The event consumer of a Nameko service: reads its events from RabbitMQ, and calls the handler of each. There is one
+queue for each service that publishes events.
 
 Nameko's own event handlers lose a message if a handler raises or if the body cannot be read, and its publisher hangs if
 the broker freezes. So this is our own consumer, based on kombu's mixin. It acknowledges an event after the commit. It
@@ -98,7 +98,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         return missing == {topology.service_queue(self.container.service_name, "identity").name}
 
     def register_for_many(self, entrypoint: Entrypoint) -> None:
-        """Set the entrypoint for the method that handles several events in one transaction."""
+        """Set the entrypoint for the method that handles a batch of events in one transaction."""
         self._for_many = entrypoint
 
     def register(self, entrypoint: Entrypoint, types: tuple[str, ...], *, at_once: bool) -> None:
@@ -260,7 +260,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
                 metrics.consumer_lag_seconds.labels(self.container.service_name, queue.source).observe(lag)
 
     def _wait(self, queue: topology.Queue, message: Message, envelope: Envelope) -> None:
-        """Handle an event again later, because the database is away or another transaction has locked a row.
+        """Handle an event again later, because the database is down or another transaction has locked a row.
 
         This is no fault of the event, so it does not count as an attempt. Until then, the event keeps its place in the
         queue but occupies no worker. It is handled alone, so that it does not delay other events.

@@ -1,4 +1,4 @@
-"""The base of programs that send messages to addresses outside the platform.
+"""The base class of delivery workers: processes that send messages to addresses outside the platform.
 
 Each message is a row first. It is taken in one transaction, sent outside of any transaction, and its result is written
 in another one. So any number of these processes may run, and each row is taken by one of them.
@@ -30,8 +30,8 @@ from contracts.errors import ServiceUnavailable
 log = logging.getLogger(__name__)
 
 POLL_SECONDS = 5.0
-"""How often the program reads from the database whether there are messages to send. Usually new rows wake it
-(`chassis.db.pg_listener`), but a notification may be lost, and a process that has died may have left rows behind."""
+"""How often the worker polls the database for messages to send. Usually new rows wake it (`chassis.db.pg_listener`),
+but a notification may be lost, and a process that has died may have left rows behind."""
 
 MEASURE_SECONDS = 10.0
 TURN_SECONDS = 0.05
@@ -47,7 +47,7 @@ MOST_UNWRITTEN = 10
 be sent again if the process died."""
 
 _STALLED_SECONDS = 60.0
-"""After how many seconds without looking for messages a process counts as unhealthy."""
+"""After how many seconds without polling for messages a process counts as unhealthy."""
 
 Clock = Callable[[], datetime]
 MessageT = TypeVar("MessageT")
@@ -55,10 +55,10 @@ ResultT = TypeVar("ResultT")
 
 
 class Sending(ABC, Generic[MessageT, ResultT]):
-    """The base class of programs that send messages. Again and again, it writes the results of messages that were sent,
-    takes those that are due from the database, and sends them.
+    """The base class of workers that send messages. In a loop, it writes the results of messages that were sent, takes
+    those that are due from the database, and sends them.
 
-    - `most`: how many requests run at the same time.
+    - `concurrency`: how many requests run at the same time.
     - `now`: the clock that decides what is due.
     - `seconds_each`: how long it pauses for each message that it has taken. The pause is at most `turn_seconds`, and
       there is none if something is urgent.
@@ -86,7 +86,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         self._rests_until = 0.0
         self._thread = ThreadPoolExecutor(1, thread_name_prefix="database")
         self.turned = time.monotonic()
-        """The time at which the program last looked for messages to send."""
+        """The time at which the worker last polled for messages to send."""
 
     @abstractmethod
     def owner_of(self, message: MessageT) -> str:
@@ -99,7 +99,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
 
     @abstractmethod
     def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[MessageT]:
-        """Take the messages that should be sent now from the database, at most `most`. If a process dies with a
+        """Take the messages that should be sent now from the database, at most `limit`. If a process dies with a
         message, another one takes it later. `busy` is how many requests are running for each owner."""
 
     @abstractmethod
@@ -114,8 +114,8 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         """Set the metrics of the messages that wait to be sent."""
 
     async def serve(self, host: str, port: int, routes: Mapping[str, http_server.Application] | None = None) -> None:
-        """Send messages until SIGTERM or SIGINT, and answer health probes meanwhile. `routes` are other paths that the
-        process answers."""
+        """Send messages until SIGTERM or SIGINT, and serve health probes meanwhile. `routes` are other paths that the
+        process serves."""
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self.stop)
@@ -124,7 +124,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         await self.run()
 
     async def run(self) -> None:
-        """Send messages until `stop` is called. While the database is away, wait and keep the results of the
+        """Send messages until `stop` is called. While the database is down, wait and keep the results of the
         attempts."""
         while not self._stopping:
             await self._turn_or_wait(self._most)
@@ -136,16 +136,16 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         self._thread.shutdown()
 
     def wake(self) -> None:
-        """Look for messages to send at once, without a pause."""
+        """Poll for messages to send at once, without a pause."""
         self._is_urgent.set()
         self._woken.set()
 
     def wake_soon(self) -> None:
-        """Look for messages to send after a short pause, together with everything else that arrives in it."""
+        """Poll for messages to send after a short pause, together with everything else that arrives in it."""
         self._woken.set()
 
     def wake_in(self, seconds: float) -> None:
-        """Look for messages to send after this many seconds, because something becomes due then. Call this on the event
+        """Poll for messages to send after this many seconds, because something becomes due then. Call this on the event
         loop."""
         asyncio.get_running_loop().call_later(seconds, self.wake)
 
@@ -181,7 +181,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         places = max(0, most - len(self._under_way))
         loop = asyncio.get_running_loop()
         committed, due = await loop.run_in_executor(self._thread, self._work, finished, busy, places)
-        # remove them only after they are written: if the database were away, their results would be lost
+        # remove them only after they are written: if the database were down, their results would be lost
         del self._finished[: len(finished)]
         committed()
         if due:

@@ -1,5 +1,5 @@
-"""Lets a Nameko service handle events: `on_event` marks the method for an event type. Each event has one effect, and
-events about the same case are handled in order."""
+"""Event handlers for Nameko services: `on_event` marks the method for an event type. Handling is idempotent (each event
+has one effect), and events about the same case are handled in order."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class OnEvent(Entrypoint):
 
 
 class OnEventsTogether(Entrypoint):
-    """The Nameko entrypoint for the method that handles several events in one transaction."""
+    """The Nameko entrypoint for the method that handles a batch of events in one transaction."""
 
     consumer = EventConsumer()
 
@@ -99,7 +99,7 @@ def on_event(*types: str, at_once: bool = False) -> Callable[[Callable[..., None
 
 
 def handle_together(service: Any, events: Sequence[tuple[str, Envelope]]) -> list[inbox.Receipt]:
-    """Handle several events in one transaction. Each of the `events` has the name of the method that handles it."""
+    """Handle a batch of events in one transaction. Each of the `events` has the name of the method that handles it."""
     receipts, contexts = [], []
     with _in_one_transaction(service) as session:
         for name, envelope in events:

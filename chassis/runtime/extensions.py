@@ -37,7 +37,7 @@ class HttpServer(SharedExtension):
 
 
 class ServiceDatabase(SharedExtension):
-    """The service's own database. If the server is away, only the call that needs it fails, and the process
+    """The service's own database. If the server is down, only the call that needs it fails, and the process
     continues."""
 
     http = HttpServer()

@@ -1,8 +1,8 @@
-"""Lets the gateway call methods of a service: `@rpc` marks such a method. Calls come over RabbitMQ with Nameko's
-protocol, or over HTTP while the broker is gone.
+"""The RPC server, by which the gateway calls methods of a service: `@rpc` marks such a method. Calls come over RabbitMQ
+with Nameko's protocol, or over HTTP while the broker is down.
 
 Nameko itself sends a reply on a pooled connection without heartbeats. This connection hangs if the broker freezes, and
-ends the service if the broker is gone. Here the reply goes out on the connection that brought the request.
+ends the service if the broker is down. Here the reply goes out on the connection that brought the request.
 """
 
 from __future__ import annotations
@@ -45,8 +45,8 @@ _SILENCE_SECONDS = 30.0
 
 
 class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
-    """Reads calls from queues, as Nameko's own consumer does, but reconnects faster (`ResilientConsumer`). It also
-    tells the health probe whether its loop still runs."""
+    """Reads RPC requests from queues, as Nameko's own consumer does, but reconnects faster (`ResilientConsumer`). It
+    also reports to the health probe whether its loop still runs."""
 
     http = HttpServer()
 
@@ -86,12 +86,12 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
         """Start to read the queues again, in case one was replaced.
 
         If the broker's nodes do not see each other for a while, the gateway may have declared a queue again on another
-        node (`gateway.rpc.broker`). The broker does not tell those who still read the former queue.
+        node (`gateway.rpc.broker`). The broker does not notify those who still read the previous queue.
         """
         for consumer in self._consumers.values():
             (queue,) = consumer.queues
             for tag in consumer._active_tags.values():
-                # without waiting for answers: a frozen broker would hold up the loop that notices it
+                # without waiting for replies: a frozen broker would hold up the loop that notices it
                 consumer.channel.basic_cancel(tag, nowait=True)
                 queue.consume(tag, consumer._receive_callback, nowait=True)
 
@@ -101,8 +101,8 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
 
 
 class RpcConsumer(nameko_rpc.RpcConsumer):
-    """Takes calls from Nameko's queue and gives them to their methods, as Nameko does. But it sends replies on the
-    channel that brought the request."""
+    """Takes RPC requests from Nameko's queue and gives them to their methods, as Nameko does. But it sends replies on
+    the channel that brought the request."""
 
     queue_consumer = QueueConsumer()
     queue: Any
@@ -165,7 +165,7 @@ def _dump(result: Any, exc_info: Any) -> bytes:
 
 
 class DirectCalls(nameko_rpc.SharedExtension):
-    """Takes calls over HTTP (`chassis.runtime.rpc_over_http`). Only the gateway may do this. It has a bearer secret,
+    """Serves RPCs over HTTP (`chassis.runtime.rpc_over_http`). Only the gateway may do this. It has a bearer secret,
     which the service knows, too."""
 
     http = HttpServer()
@@ -214,15 +214,15 @@ class Rpc(nameko_rpc.Rpc):
 
     def check_signature(self, args: Any, kwargs: Any) -> None:
         """Check that the arguments of a call fit the method. Nameko's own version does the same, but reads the
-        signature anew at each call."""
+        signature again at each call."""
         try:
             self._signature.bind(None, *args, **kwargs)
         except TypeError as error:
             raise IncorrectSignature(str(error)) from error
 
     def handle_message(self, body: Any, message: Any) -> None:
-        """Handle a call as Nameko does. But refuse a call that the broker delivers for the second time, unless it may
-        be repeated: a process may have died after it did the work."""
+        """Handle a call as Nameko does. But refuse a call that the broker delivers for the second time, unless it is
+        idempotent: a process may have died after it did the work."""
         if message.delivery_info.get("redelivered") and not is_repeatable(self.method_name, body.get("args", ())):
             error = ServiceUnavailable(self.container.service_name)
             self.rpc_consumer.handle_result(message, None, (ServiceUnavailable, error, None))

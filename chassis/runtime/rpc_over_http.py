@@ -1,4 +1,4 @@
-"""Takes calls of the gateway over HTTP: `POST /rpc/<method>` with `{"args", "kwargs", "context"}`."""
+"""Serves the gateway's RPCs over HTTP: `POST /rpc/<method>` with `{"args", "kwargs", "context"}`."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ _MAX_REQUEST_BYTES = 4_194_304
 
 
 def secret_of(key: str) -> str:
-    """Return the secret for calls between two processes that both have this key for sealing."""
+    """Return the shared secret for RPCs between two processes that both have this encryption key."""
     return derive(key, "onehall.direct-calls").hex()
 
 
 def serve_calls(secrets: Collection[str], answer: Callable[[str, bytes], dict[str, Any]]) -> Application:
-    """Return the handler for the path `PATH`. Only callers with one of the `secrets` are answered. `answer` gets the
-    method and the body of a call, and returns the reply."""
+    """Return the handler for the path `PATH`. Only callers with one of the `secrets` are served. `answer` gets the
+    method and the body of an RPC, and returns the reply."""
 
     def respond(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
         said = environ.get("HTTP_AUTHORIZATION", "").encode()
@@ -38,8 +38,8 @@ def serve_calls(secrets: Collection[str], answer: Callable[[str, bytes], dict[st
 
 
 def reply_to_caller(result: Any, exc_info: Any) -> dict[str, Any]:
-    """Return the body of the reply to a call, in the form that Nameko expects. It contains the arguments of an error
-    only if the error is meant for the caller. A reply also tells the time, because the gateway has no database
+    """Return the body of the reply to an RPC, in the form that Nameko expects. It contains the arguments of an error
+    only if the error is meant for the caller. A reply also carries the time, because the gateway has no database
     (`chassis.util.clock`)."""
     if exc_info is None:
         return {"result": result, "error": None, "now": clock.now().timestamp()}

@@ -1,5 +1,5 @@
-"""Lets the gateway call a use case by one line in the class of a service, if there is nothing to do but to pass the
-call on."""
+"""Shortcuts for RPC methods: a service exposes a use case with one line in its class, if there is nothing to do but to
+pass the call on."""
 
 from __future__ import annotations
 

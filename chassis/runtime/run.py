@@ -1,4 +1,4 @@
-"""Starts and ends a service process. This is the only module that knows eventlet.
+"""Starts and stops a service process. This is the only module that knows eventlet.
 
 Nothing here may import the service, Nameko or a driver at the top: `run` patches the standard library first.
 """
@@ -25,7 +25,7 @@ OFFLOADED = 2
 """How many functions that need much processor time run at once (`offload`). Everything else in a service shares one
 thread, so it could not keep more of them busy.
 
-Each password hash needs 19 MB, and each of these threads keeps this memory for the next one. Allocating it anew takes
+Each password hash needs 19 MB, and each of these threads keeps this memory for the next one. Allocating it again takes
 half as long as the hash itself.
 """
 
@@ -69,7 +69,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
     try:
         runner.wait()
     except Exception:
-        # Nameko raises an error if the broker is away when it closes the connection. When we stop, this does no harm
+        # Nameko raises an error if the broker is down when it closes the connection. When we stop, this does no harm
         if not stopping.is_set():
             raise
 
@@ -97,8 +97,8 @@ def _stop_on_signal(stop: Callable[[], None]) -> threading.Event:
         # schedule `stop` instead of calling it: the signal may have interrupted eventlet's hub, which must not switch
         # to a greenlet
         eventlet.spawn_n(stop)
-        # if the broker is gone, the service waits for an answer when it closes the connection. So end the process after
-        # a while: the broker delivers unfinished work again
+        # if the broker is down, the service waits for a reply when it closes the connection. So end the process after a
+        # while: the broker delivers unfinished work again
         eventlet.spawn_after(_STOP_SECONDS, os._exit, 0)
 
     signal.signal(signal.SIGTERM, handle)

@@ -1,5 +1,5 @@
-"""The base class of every service, and what it gives to their methods: the database, the person who makes the call, the
-settings, metrics and the ids of the request."""
+"""The base class of every service, and the dependencies that it injects into their methods: the database, the actor
+(the caller), the settings, metrics and the ids of the request."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class DatabaseProvider(DependencyProvider):
 
 
 class ActorProvider(DependencyProvider):
-    """Gives a method the actor, which is the person or program that makes the call. The gateway has put it into the
+    """Gives a method the actor, which is the person or API client that makes the call. The gateway has put it into the
     call. Without it, the actor is `ANONYMOUS`."""
 
     def get_dependency(self, worker_ctx: Any) -> Actor:
@@ -66,7 +66,7 @@ class SettingsProvider(DependencyProvider):
 
 
 class CallRecorder(DependencyProvider):
-    """Takes over the ids of the caller's request for each call, and counts and times the call for the metrics."""
+    """Takes over the ids of the caller's request for each RPC, and counts and times the call for the metrics."""
 
     def setup(self) -> None:
         self._started: WeakKeyDictionary[Any, float] = WeakKeyDictionary()
@@ -96,7 +96,7 @@ def _outcome(exc_info: Any) -> str:
 
 
 def _log_call(method: str, arguments: Sequence[object], seconds: float, error: BaseException | None) -> None:
-    """Log how a call ended, so that a request can be followed by its id. The line contains no arguments.
+    """Log how an RPC ended, so that a request can be followed by its id. The line contains no arguments.
 
     There is no line for a call that only reads, because the gateway has one. An error that is no `ServiceError` is
     logged with its stack trace elsewhere.
@@ -139,8 +139,8 @@ class Service:
 
     @timer(interval=15)
     def look_at_database(self) -> None:
-        """Record whether the database accepts writes. The health probes do not show this, because reading works even if
-        writing does not."""
+        """Health check: record whether the database accepts writes. The health probes do not show this, because reading
+        works even if writing does not."""
         fault = self.database.find_fault()
         metrics.database_writable.labels(self.name).set(fault is None)
         if fault is None:

@@ -1,10 +1,12 @@
-"""Entrypoints that run by themselves. `@timer(interval=seconds)` runs a method at this interval, in each replica. With
-`wakes_on="table"` it also runs as soon as that table has a new row. `@on_due(name)` runs scheduled events.
+"""Timer entrypoints, for periodic and scheduled work. `@timer(interval=seconds)` runs a method at this interval, in
+each replica. With `wakes_on="table"` it also runs as soon as that table has a new row. `@on_due(name)` runs scheduled
+events.
 
 A method returns True if it has work left. It then runs again after some seconds.
 
 `ends_things=True` marks a method that ends or deletes expired data. Like scheduled events, it does not run while this
-machine's clock differs from the database's (`chassis.util.clock`)."""
+machine's clock differs from the database's (`chassis.util.clock`).
+"""
 
 from __future__ import annotations
 
@@ -40,7 +42,7 @@ _DUE_SECONDS = 60.0
 
 
 class ScheduleWatch(SharedExtension):
-    """Reads the schedule for all timers of a service, and wakes those that have events that are due. It does so once a
+    """Polls the schedule for all timers of a service, and wakes those that have events that are due. It does so once a
     second while something is due or expected soon, and otherwise less often."""
 
     database = ServiceDatabase()
@@ -82,7 +84,7 @@ class ScheduleWatch(SharedExtension):
 
 class Timer(nameko_timer.Timer):
     """A timer like Nameko's own, which can also be woken before its time. An expected error, such as a database that is
-    away, is logged without a stack trace."""
+    down, is logged without a stack trace."""
 
     waker = Waker()
     schedule = ScheduleWatch()

@@ -1,5 +1,5 @@
-"""Wakes a service's timers when a table has new rows, so that the service does not have to ask the database many times
-a second.
+"""Wakes a service's timers by PostgreSQL's LISTEN/NOTIFY when a table has new rows, so that the service does not have
+to poll the database many times a second.
 
 A trigger on the table sends a notification (`chassis.tables.wake_on_insert`). The timers also run at their own
 intervals, in case a notification was missed, and for everything that is tried again later.

@@ -1,4 +1,4 @@
-"""Waits for an asyncio event, but only for a limited time."""
+"""Waits for an asyncio event, with a timeout."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Collects work into batches when there is much of it.
+"""Batching: collects work into batches when there is much of it.
 
 Work that arrives after a pause is handed over at once. Work that arrives soon after that is collected for the next
 batch. So nobody waits on a quiet day, and a busy day costs less.

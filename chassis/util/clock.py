@@ -1,9 +1,10 @@
-"""The time of the platform. `now()` is this machine's clock, unless it is wrong.
+"""The platform's clock, guarded against clock skew. `now()` is this machine's clock, unless it is wrong.
 
 A machine's clock may be hours ahead, for example after a start, until it is synchronised. Then tokens of other replicas
 would look expired, and cases would end early. So each process also knows the time of its service's database, which all
-replicas share. It hears it whenever it checks whether the database can write (`chassis.db.postgres`), at least once a
-minute, and counts the seconds in between. The gateway has no database, and hears the time in each answer of a service.
+replicas share. It reads that time whenever it checks whether the database can write (`chassis.db.postgres`), at least
+once a minute, and counts the seconds in between. The gateway has no database, and reads the time from each response of
+a service.
 
 If only one of the two clocks is changed, `now()` goes on as before. If both are, because the database is on the same
 machine, nothing can tell that they are wrong.
@@ -20,7 +21,7 @@ from typing import Final
 log = logging.getLogger(__name__)
 
 CLOSE: Final = timedelta(seconds=5)
-"""Two clocks that differ by less than this count as equal. It leaves room for the delay of a slow answer."""
+"""Two clocks that differ by less than this count as equal. It leaves room for the delay of a slow response."""
 
 WRONG: Final = timedelta(minutes=5)
 """If this machine's clock and the shared one differ by more, one of them is wrong. This process then does no work that
@@ -64,15 +65,16 @@ class Clock:
         return self.now().timestamp()
 
     def hear(self, shared: datetime) -> None:
-        """Save what the shared clock shows at this moment. The first time that is heard counts as right."""
+        """Save what the shared clock shows at this moment. The first time that is observed counts as right."""
         self._heard = shared, self._passed()
         self._follow_shared()
 
     def _follow_shared(self) -> None:
         """Take the shared clock's time if it goes on as before, or if this machine's clock supports it.
 
-        A machine that is a little off still supports it, as in `is_sure`. Otherwise a wrong time that was heard at the
-        start would outlast its correction. But a machine that agrees with the time so far outvotes the shared clock.
+        A machine that is a little off still supports it, as in `is_sure`. Otherwise a wrong time that was observed at
+        the start would outlast its correction. But a machine that agrees with the time so far outvotes the shared
+        clock.
         """
         if self._right is None or self._heard is None:
             self._right = self._heard
@@ -87,7 +89,7 @@ class Clock:
         return self._heard is None or self._passed() - self._heard[1] > OLD_SECONDS
 
     def ahead(self) -> timedelta | None:
-        """Return how far this machine's clock is ahead of the shared one, or None if that was never heard."""
+        """Return how far this machine's clock is ahead of the shared one, or None if that was never observed."""
         return None if self._heard is None else self._machine() - self._since(self._heard)
 
     def is_sure(self) -> bool:

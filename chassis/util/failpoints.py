@@ -1,5 +1,5 @@
-"""Lets a test stop a process at a named point of the code, for example between a commit and the acknowledgement of its
-message.
+"""Failpoints (fault injection): lets a test stop a process at a named point of the code, for example between a commit
+and the acknowledgement of its message.
 
 With `ONEHALL_FAILPOINT=relay.confirmed:/some/file` the process writes its id to the file and stops itself (SIGSTOP)
 when it reaches this point. Then the test can kill it exactly there. Outside tests the variable is not set, and nothing

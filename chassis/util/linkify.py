@@ -1,7 +1,7 @@
-"""Finds web addresses, mail addresses and telephone numbers in texts, so that readers can press them.
+"""Linkify: finds URLs, email addresses and telephone numbers in texts, so that readers can click them.
 
-In Chinese, no blank separates an address from the words and punctuation after it. So a link ends before the first
-character that is not ASCII.
+In Chinese, no blank separates a URL from the words and punctuation after it. So a link ends before the first character
+that is not ASCII.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ _PUNCTUATION: Final = ".,;:!?'*"
 
 
 def linked(text: str) -> Iterator[tuple[str, str]]:
-    """Yield the text in pieces, each with the address to which it leads. The address is empty for ordinary words."""
+    """Yield the text in pieces, each with the URL to which it leads. The URL is empty for ordinary words."""
     done = 0
     for found in _FOUND.finditer(text):
         kind = next(each for each in _KINDS if found[each])
@@ -57,7 +57,7 @@ def linked(text: str) -> Iterator[tuple[str, str]]:
 
 
 def _without_punctuation(address: str) -> str:
-    """Return an address without the punctuation of the sentence around it."""
+    """Return a URL without the punctuation of the sentence around it."""
     while address[-1] in _PUNCTUATION or any(
         address[-1] == end and address.count(end) > address.count(start) for start, end in ("()", "[]")
     ):

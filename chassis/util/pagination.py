@@ -1,4 +1,4 @@
-"""Divides lists into pages. The next page is asked for with a cursor: the position where the last page ended, encoded
+"""Cursor pagination of lists. The next page is requested with a cursor: the position where the last page ended, encoded
 so that clients do not build their own."""
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Makes and reads codes that people write down and type in: `abcd-efgh-jkmn`, or `abcde-fghjk`."""
+"""Generates and parses human-readable codes that people write down and type in: `abcd-efgh-jkmn`, or `abcde-fghjk`."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The context of the current request: its correlation id, its W3C trace context, the address of the client, and the id
-of a browser that asks for one-time codes.
+"""The context of the current request: its correlation id, its W3C trace context, the IP address of the client, and the
+id of a browser that asks for one-time codes.
 
 These are context variables, so each asyncio task and each greenlet has its own.
 """
@@ -13,8 +13,8 @@ from contextvars import ContextVar
 correlation_id: ContextVar[str | None] = ContextVar("correlation_id", default=None)
 traceparent: ContextVar[str | None] = ContextVar("traceparent", default=None)
 address: ContextVar[str | None] = ContextVar("address", default=None)
-"""The network address of the client that called the gateway. It is used to limit how often somebody can guess, and is
-neither logged nor stored."""
+"""The IP address of the client that called the gateway. It is used for rate limits against guessing, and is neither
+logged nor stored."""
 
 browser: ContextVar[str | None] = ContextVar("browser", default=None)
 """A random id of the browser in which somebody asks for a one-time code before they are signed in. Other calls have
@@ -25,7 +25,7 @@ _TRACEPARENT = re.compile(r"00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a
 
 
 def enter(correlation: object, trace: object, caller: object = None, asking: object = None) -> None:
-    """Take over the request ids that came with a call or an event. An id that is missing or malformed is replaced by a
+    """Take over the request ids that came with an RPC or an event. An id that is missing or malformed is replaced by a
     new one."""
     address.set(caller if isinstance(caller, str) and caller else None)
     browser.set(asking if isinstance(asking, str) and asking else None)

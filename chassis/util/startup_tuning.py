@@ -1,4 +1,5 @@
-"""Makes the start of a process faster, and sets how Python and the C library use memory."""
+"""Startup tuning (garbage collector and malloc): makes the start of a process faster, and sets how Python and the C
+library use memory."""
 
 from __future__ import annotations
 
@@ -10,8 +11,8 @@ from contextlib import contextmanager
 _M_MMAP_THRESHOLD = -3
 _LARGE = 1 << 20
 _YOUNG_OBJECTS = 20_000
-"""After how many new objects Python searches for garbage. By default it does so after some hundreds, which takes a
-tenth of the gateway's time."""
+"""After how many new objects Python runs the garbage collector. By default it does so after some hundreds, which takes
+a tenth of the gateway's time."""
 
 
 @contextmanager
@@ -20,7 +21,7 @@ def loading(*, is_lasting: bool = True, keeps_blocks: bool = False) -> Iterator[
     nothing that an import makes becomes garbage. Otherwise Python would search all these objects for garbage again and
     again, which takes a quarter of the start time.
 
-    With `is_lasting`, later searches leave these objects out, too, because they stay until the process ends.
+    With `is_lasting`, later collections leave these objects out, too, because they stay until the process ends.
 
     With `keeps_blocks`, the process keeps large blocks of memory, and uses them again. This is for a process that needs
     such blocks all the time.

@@ -1,10 +1,10 @@
-"""Sends events to webhooks while this process is the leader.
+"""The webhook dispatcher, which sends events to webhooks while this process is the leader.
 
-Again and again, it saves the events that have arrived and the results of finished requests, and starts the requests
-that are due. This is called a turn, and everything that happens during a turn is written by the next one, in a single
+In a loop, it saves the events that have arrived and the results of finished requests, and starts the requests that are
+due. This is called a cycle, and everything that happens during a cycle is written by the next one, in a single
 transaction.
 
-Requests run at the same time on asyncio's loop. The database has a thread of its own, and does one turn at a time.
+Requests run at the same time on asyncio's loop. The database has a thread of its own, and does one cycle at a time.
 """
 
 from __future__ import annotations
@@ -40,11 +40,11 @@ BATCH = 500
 """How many events that have arrived are saved in one transaction."""
 
 POLL_SECONDS = 1.0
-"""How many seconds it may take until the process sees that a request has to be repeated, that there is a new
+"""How many seconds it may take until the process sees that a request has to be retried, that there is a new
 subscription, or that somebody wants an event again."""
 
 QUIET_POLL_SECONDS = 5.0
-"""The same as `POLL_SECONDS`, but for the time when nobody has a webhook. Then there is nothing to repeat, and only a
+"""The same as `POLL_SECONDS`, but for the time when nobody has a webhook. Then there is nothing to retry, and only a
 new subscription can appear."""
 
 
@@ -62,7 +62,7 @@ class Dispatcher:
         self._has_endpoints = True
         self._database = ThreadPoolExecutor(1, thread_name_prefix="database")
         self.answered = time.monotonic()
-        """The time at which the database last answered."""
+        """The time at which the database last responded."""
 
     async def run(self) -> None:
         """Send events to webhooks until `stop` is called, or until the database fails. After a failure, raise the

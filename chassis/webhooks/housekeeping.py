@@ -1,5 +1,5 @@
-"""Measures how many requests to webhooks are waiting, and deletes those that were finished long ago. It has a database
-connection of its own, so that sending does not wait for it."""
+"""Backlog metrics and retention: measures how many requests to webhooks are waiting, and deletes those that were
+finished long ago. It has a database connection of its own, so that sending does not wait for it."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ class Housekeeping:
             while not self._stopped.is_set():
                 self._measure(cursor)
                 if clock.is_old():
-                    # the answer has the time
+                    # the result has the time
                     is_read_only(connection)
                 if time.monotonic() - self._pruned >= PRUNE_SECONDS:
                     prune(cursor, self._retention_days)

@@ -1,4 +1,5 @@
-"""Sends the events of one service to webhooks until SIGTERM: `python -m chassis.webhooks <service>`."""
+"""The entry point, with leader election. It sends the events of one service to webhooks until SIGTERM: `python -m
+chassis.webhooks <service>`."""
 
 from __future__ import annotations
 

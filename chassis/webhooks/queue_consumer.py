@@ -1,4 +1,4 @@
-"""Reads events from the queues of all current webhooks. Queues may appear and disappear meanwhile, and so may the
+"""Consumes events from the queues of all current webhooks. Queues may appear and disappear meanwhile, and so may the
 broker."""
 
 from __future__ import annotations
@@ -84,7 +84,7 @@ class Intake:
             self._changed.set()
 
     async def run(self) -> None:
-        """Read the queues until this task is cancelled. If the broker is away, try again."""
+        """Read the queues until this task is cancelled. If the broker is down, try again."""
         while True:
             try:
                 await self._read()
@@ -101,7 +101,7 @@ class Intake:
                 self._changed.clear()
                 await self._sync(connection)
                 dependency_health.works(dependency_health.BROKER)
-                # looking again after this time also finds a queue that its relay has declared meanwhile
+                # checking again after this time also finds a queue that its relay has declared meanwhile
                 await wait_at_most(self._changed, scaled(_SYNC_SECONDS if self._wanted else _QUIET_SYNC_SECONDS))
         finally:
             await _close(connection)

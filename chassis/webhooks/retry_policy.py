@@ -1,5 +1,6 @@
-"""Decides when a request to a webhook is repeated, when it is given up, and when a webhook gets no requests for a
-while. These are pure functions, without clock, random numbers and database."""
+"""The retry policy of webhooks (backoff with jitter, and a circuit breaker): decides when a request is retried, when it
+fails for good, and when a webhook gets no requests for a while. These are pure functions, without clock, random numbers
+and database."""
 
 from __future__ import annotations
 
@@ -7,10 +8,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 DELAYS = (5, 30, 120, 600, 1800, 3600, 7200, 14400, 28800, 28800)
-"""The pauses in seconds between the attempts to send an event. Together they are 24 hours minus 17 minutes."""
+"""The backoff in seconds between the attempts to send an event. Together they are 24 hours minus 17 minutes."""
 
 JITTER = 0.1
-"""By which share each pause is made longer or shorter at random. So requests that failed together are not all repeated
+"""By which share each pause is made longer or shorter at random. So requests that failed together are not all retried
 at the same moment."""
 
 LONGEST_RETRY_AFTER = 3600.0
@@ -33,8 +34,8 @@ DELIVERED, RETRIED, FAILED, GONE = "delivered", "retried", "failed", "gone"
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """The result of one request to a webhook: the status code of the answer, or an error code if there was no answer.
-    `retry_after` is for how many seconds the webhook wants no request."""
+    """The result of one request to a webhook: the status code of the response, or an error code if there was no
+    response. `retry_after` is for how many seconds the webhook wants no request."""
 
     at: datetime
     milliseconds: int
@@ -53,8 +54,8 @@ class Result:
 
 
 def outcome(result: Result, attempts: int) -> str:
-    """Return what happens to an event after an attempt to send it: it is delivered, repeated or given up. `attempts` is
-    the number of this attempt, from 1."""
+    """Return what happens to an event after an attempt to send it: it is delivered, is retried or fails for good.
+    `attempts` is the number of this attempt, from 1."""
     if result.is_success:
         return DELIVERED
     if result.is_gone:
@@ -70,7 +71,7 @@ def delay(attempts: int, chance: float) -> timedelta:
 
 @dataclass(frozen=True, slots=True)
 class Breaker:
-    """Says whether a webhook gets requests: how many attempts failed in a row, and until when it gets none because of
+    """The circuit breaker of a webhook: how many attempts failed in a row, and until when it gets none because of
     that."""
 
     failures: int = 0
@@ -80,7 +81,8 @@ class Breaker:
         if result.is_success:
             return Breaker()
         if self.is_resting(now) or result.error == RESOLVER_BUSY:
-            # an attempt that was running when the rest began says nothing new, and neither does one that was never sent
+            # an attempt that was running when the breaker opened says nothing new, and neither does one that was never
+            # sent
             return self
         failed = replace(self, failures=self.failures + 1)
         rest = max(failed._rest(), min(result.retry_after or 0, LONGEST_RETRY_AFTER))
@@ -90,8 +92,8 @@ class Breaker:
         return self.rests_until is not None and now < self.rests_until
 
     def places(self, now: datetime, most: int) -> int:
-        """Return how many requests to this webhook may run at the same time: none while it rests, one after a failure,
-        and otherwise `most`."""
+        """Return how many requests to this webhook may run at the same time: none while the breaker is open, one after
+        a failure, and otherwise `most`."""
         if self.is_resting(now):
             return 0
         return 1 if self.failures else most

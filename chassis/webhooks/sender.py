@@ -1,5 +1,5 @@
-"""Sends one request to an outside address: a POST, over TLS unless the address is on this machine. The address is
-checked before."""
+"""Sends one HTTP request to an external URL: a POST, over TLS unless the host is this machine. The IP address is
+checked first (SSRF protection)."""
 
 from __future__ import annotations
 
@@ -28,13 +28,13 @@ from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER
 log = logging.getLogger(__name__)
 
 MOST_ANSWER_BYTES = 16_384
-"""How many bytes of an answer are read at most. If that is the whole answer, its connection can be used again.
+"""How many bytes of a response are read at most. If that is the whole response, its connection can be used again.
 Otherwise it is closed."""
 
 MOST_CONNECTIONS = 256
 _MOST_ADDRESSES = 4
 _CONNECT_SECONDS = 3.0
-"""How many seconds we try to connect to each IP address of a host. If one never answers, there must be time left for
+"""How many seconds we try to connect to each IP address of a host. If one never responds, there must be time left for
 the next one."""
 
 # shorter than common servers wait (5 s), so that we do not use a connection that the server is just closing
@@ -43,7 +43,7 @@ _USER_AGENT = "OneHall-Webhooks/1"
 
 
 class Message(Protocol):
-    """A message that `Sender` can send. `owner` is who owns the address to which it goes. Each owner waits only for the
+    """A message that `Sender` can send. `owner` is who owns the URL to which it goes. Each owner waits only for the
     look-ups of their own hosts."""
 
     @property
@@ -53,7 +53,7 @@ class Message(Protocol):
     def body(self) -> str | bytes: ...
 
     def endpoint(self) -> Endpoint:
-        """Return the address of the message, split into its parts. Raise `addresses.UrlRefused`."""
+        """Return the URL of the message, split into its parts. Raise `addresses.UrlRefused`."""
 
     def headers(self, at: datetime) -> list[tuple[str, str]]:
         """Return all headers of the request except `Host`."""
@@ -78,7 +78,7 @@ class Request:
         return f"{self.event_id}_{self.replay}" if self.replay else self.event_id
 
     def endpoint(self) -> Endpoint:
-        # only a local run lets anybody subscribe with such an address, and in production no request may go there
+        # only a local run lets anybody subscribe with such a URL, and in production no request may go there
         return ssrf_guard.parse(self.url, plain_at_loopback=True)
 
     def headers(self, at: datetime) -> list[tuple[str, str]]:
@@ -95,9 +95,9 @@ class Request:
 
 
 class CheckedBackend(AsyncNetworkBackend):
-    """Opens the network connections for requests to outside addresses. It looks up the host, checks the IP address, and
-    connects to exactly this address. So a later answer of the DNS cannot change it. TLS still verifies the certificate
-    for the host of the URL."""
+    """Opens the network connections for requests to external URLs. It looks up the host, checks the IP address, and
+    connects to exactly this address. So a later DNS response cannot change it. TLS still verifies the certificate for
+    the host of the URL."""
 
     def __init__(self, resolve: Resolve, networks: Networks) -> None:
         self._resolve = resolve
@@ -123,8 +123,8 @@ class CheckedBackend(AsyncNetworkBackend):
 
 
 class Sender:
-    """Sends messages to outside addresses, such as webhooks. It follows no redirects, uses no proxy, keeps no cookies,
-    and keeps only the status of an answer."""
+    """Sends messages to external URLs, such as webhooks. It follows no redirects, uses no proxy, keeps no cookies, and
+    keeps only the status of a response."""
 
     def __init__(self, resolve: Resolve, networks: Networks, ca_file: Path | None, seconds: float) -> None:
         self._seconds = seconds
@@ -213,7 +213,7 @@ _WORDS: tuple[tuple[type[Exception], str], ...] = (
 )
 
 ERRORS = (*dict.fromkeys(word for _, word in _WORDS), UNREADABLE_SECRET, UNEXPECTED)
-"""All error codes that a request without an answer can have."""
+"""All error codes that a request without a response can have."""
 
 
 def _word(failure: Exception) -> str:

@@ -1,5 +1,4 @@
-"""The settings of processes that send requests to addresses outside the platform. All processes have some more in
-common."""
+"""The settings of processes that send requests to external URLs. All processes have some more in common."""
 
 from __future__ import annotations
 
@@ -19,7 +18,7 @@ def _require_certificates(file: Path) -> Path:
 
 
 class WebhookAddresses(ProcessSettings):
-    """The settings of processes that look up the host of an outside address, such as a webhook."""
+    """The settings of processes that resolve the host of an external URL, such as a webhook."""
 
     webhook_private_addresses: str = Field(
         default="",
@@ -42,7 +41,7 @@ class WebhookAddresses(ProcessSettings):
 
 
 class SendingSettings(WebhookAddresses):
-    """The settings of processes that send requests to outside addresses, such as webhooks."""
+    """The settings of processes that send requests to external URLs, such as webhooks."""
 
     webhook_ca_file: Annotated[FilePath, AfterValidator(_require_certificates)] | None = Field(
         default=None,

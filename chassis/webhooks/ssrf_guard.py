@@ -1,5 +1,5 @@
-"""Decides to which addresses a webhook may go. Somebody who names an endpoint must not be able to reach our own network
-with it (SSRF)."""
+"""SSRF protection: decides to which URLs and IP addresses a webhook may go. Somebody who names an endpoint must not be
+able to reach our own network with it."""
 
 from __future__ import annotations
 
@@ -163,7 +163,7 @@ async def find(host: str, port: int, resolve: Resolve, networks: Iterable[Networ
 
 
 class Resolver:
-    """Looks up host names with the system's resolver, in threads of its own. A look-up cannot be interrupted, and a
+    """Resolves host names with the system's resolver, in threads of its own. A look-up cannot be interrupted, and a
     slow one must not delay others.
 
     So each owner of webhooks (`asking_for`) may have a few look-ups at a time, and waits only for their own. A look-up
@@ -184,7 +184,7 @@ class Resolver:
         look_up = self._start(host, port, places)
         try:
             async with asyncio.timeout(_LOOK_UP_SECONDS):
-                # the look-up goes on in its thread, and keeps its place until it ends
+                # the look-up goes on in its thread, and keeps its slot until it ends
                 return await asyncio.shield(look_up)
         except (OSError, UnicodeError) as error:
             raise HostNotFound(host) from error

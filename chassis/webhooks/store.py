@@ -1,5 +1,5 @@
-"""Reads and saves the requests to webhooks in the database. It uses one connection, which also holds the lock that
-makes this process the leader.
+"""Reads and saves the requests to webhooks in the database. It uses one connection, which also holds the advisory lock
+that makes this process the leader.
 
 One transaction writes everything that has happened since the last one, and reads what is due.
 """
@@ -247,7 +247,7 @@ def _move_breakers(
     for delivery, result in finished:
         endpoint = endpoints.get(delivery.subscription)
         if endpoint is None or endpoint.url != delivery.url:
-            # the owner has changed the address, so the result of the former one says nothing about the new one
+            # the owner has changed the URL, so the result of the previous one says nothing about the new one
             continue
         if result.is_gone:
             cursor.execute(_DISABLE, (now, delivery.subscription))

@@ -1,4 +1,4 @@
-"""The command `onehall user join`, for people who got a second account from an external login."""
+"""The command `onehall user join`. It merges accounts, for people who got a second account from an external login."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""The command `onehall user recover`. It helps people to sign in again who cannot recover their account themselves."""
+"""The command `onehall user recover`: a password reset by an operator, for people who cannot recover their account
+themselves."""
 
 from __future__ import annotations
 

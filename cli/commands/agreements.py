@@ -97,7 +97,7 @@ def end_agreement(grantee: str, reference: str) -> None:
 
 @click.group()
 def subscription() -> None:
-    """Subscriptions of departments and organisations. Their own programs create them with the API."""
+    """Subscriptions of departments and organisations. Their own clients create them with the API."""
 
 
 @subscription.command("list")

@@ -1,5 +1,5 @@
-"""The command `onehall audit`. It lists entries of the access log, and checks that nobody has changed or removed
-any."""
+"""The command `onehall audit`. It lists entries of the audit log (access log), and verifies by its hash chain that
+nobody has changed or removed any."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ BROKEN = 1
 
 @click.group()
 def audit() -> None:
-    """The access log: who looked at citizens' data."""
+    """The access log (audit log): who accessed citizens' data."""
 
 
 class _Known(click.ParamType[Link]):
@@ -39,9 +39,9 @@ class _Known(click.ParamType[Link]):
 def verify(known: Link | None) -> None:
     """Check that nobody has changed the access log.
 
-    This prints the end of the log, or the first place where an entry was changed or removed (exit code 1). Keep the end
-    outside the database, and give it to the next run with --known. Only this shows if somebody has replaced the whole
-    log by an older copy.
+    This prints the end of the log, or the first position where an entry was changed or removed (exit code 1). Keep the
+    end outside the database, and give it to the next run with --known. Only this shows if somebody has replaced the
+    whole log by an older copy.
     """
     report = hash_chain.verify(identity_database(), seal(hash_chain.PURPOSE), known)
     if report.fault is not None:

@@ -159,14 +159,14 @@ def _heard(service: str, number: str) -> Heard:
 
 def _queues() -> dict[str, datetime | None]:
     """Map the name of each queue to the time of its oldest event, or to None if it is empty. The relays report this. A
-    relay is the process that publishes a service's events."""
+    relay is the process that publishes a service's events from its outbox."""
     told = process_status.ask_all()
     return {queue["queue"]: moment(queue["since"]) for each in told for queue in (each.said or {}).get("queues", ())}
 
 
 def _dead(number: str, others: Iterable[topology.Queue]) -> dict[str, set[str]] | None:
     """Map the name of each queue to the ids of this case's events that could not be handled and are in its dead-letter
-    queue. Return None if the broker does not answer."""
+    queue. Return None if the broker does not respond."""
     queues = [*topology.service_queues(SOURCE), *others]
     uri = os.environ.get("AMQP_URI")
     if not uri:
@@ -190,7 +190,7 @@ def _messages(number: str) -> list[Line]:
     return [_about_message(row) for row in reversed(rows)]
 
 
-# Functions that make the lines of the answer
+# Functions that make the lines of the output
 
 
 def _about(
@@ -239,10 +239,10 @@ def _at_subscriber(
     dead: Mapping[str, set[str]] | None,
     waits_since: Mapping[str, datetime | None],
 ) -> str:
-    """Return how far a department's program, or its webhook, has come with an event.
+    """Return how far a department's subscriber, or its webhook, has come with an event.
 
-    A program does not report which events it has handled. So an event counts as handled if it is older than everything
-    that still waits in the program's queue.
+    A subscriber does not report which events it has handled. So an event counts as handled if it is older than
+    everything that still waits in the subscriber's queue.
     """
     if dead and event.id in dead.get(queue.name, ()):
         return DEAD

@@ -91,12 +91,12 @@ def publish(paths: tuple[Path, ...]) -> None:
 @click.option("--shipped", is_flag=True, help="Check the items that come with this release, without a database.")
 @click.option("--language", type=click.Choice(LANGUAGES), default="en", show_default=True, help="Of the faults.")
 def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
-    """Check service items for faults, without saving anything.
+    """Check service items for errors, without saving anything.
 
     This checks all published items, together with the items in YAML files if you name some. Publishing makes the same
     checks: texts that are not translated, steps that nobody reaches or that never end, circular proofs (to get a
     document, you need the document itself) and strange proofs (nobody issues the document, or the platform already has
-    it). The exit code is 2 if there is a fault.
+    it). The exit code is 2 if there is an error.
     """
     try:
         descriptions = yaml_loader.read_files(paths)

@@ -1,5 +1,5 @@
-"""The command `onehall changes`. It lists recent changes to the platform, because one of them may be the cause of a
-problem."""
+"""The command `onehall changes`. It prints the change log: recent changes to the platform, because one of them may be
+the cause of a problem."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from contracts import topology
 
 _SPANS = {"m": "minutes", "h": "hours", "d": "days"}
 
-# changes of staff accounts come from the access log, which has each person's present and former roles
+# changes of staff accounts come from the access log, which has each person's current and previous roles
 _STAFF = text(
     """
     SELECT entry.at, coalesce(account.username, entry.account) AS name, coalesce(entry.detail, 'changed') AS detail,

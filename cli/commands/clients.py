@@ -1,4 +1,4 @@
-"""The command `onehall client`. It manages OAuth clients, the programs that may get tokens from the platform."""
+"""The command `onehall client`. It manages OAuth clients, the applications that may get tokens from the platform."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ _DATE = click.DateTime(["%Y-%m-%d"])
 
 @click.group()
 def client() -> None:
-    """Programs that can sign in to the platform (OAuth clients)."""
+    """OAuth clients: applications that can sign in to the platform."""
 
 
 _SUBJECT_TYPE = "public: all clients get the same id of a person. pairwise: this client gets an id of its own."
@@ -222,9 +222,9 @@ def enable(client_id: str, until: datetime | None) -> None:
 )
 @click.option("--until", type=_DATE, required=True, help="The last day (UTC) on which it is valid.")
 def registration_token(uses: int, until: datetime) -> None:
-    """Print a token for programs that register themselves.
+    """Print an initial access token for dynamic client registration.
 
-    With it, they can register as clients (RFC 7591). The token is shown only now.
+    With it, clients can register themselves (RFC 7591). The token is shown only now.
     """
     ends_at = _end_of(until)
     with identity_database().transaction() as session:

@@ -1,4 +1,4 @@
-"""The command `onehall delivery`. It shows what became of messages to people, and sends failed ones again."""
+"""The command `onehall delivery`. It shows what became of notifications, and retries failed deliveries."""
 
 from __future__ import annotations
 
@@ -34,9 +34,9 @@ def delivery() -> None:
 @click.option("--account", help="Messages to this account: a user name or a subject.")
 @click.option("--failed", is_flag=True, help="Only messages that could not be sent.")
 def list_(number: str | None, account: str | None, failed: bool) -> None:
-    """List messages, newest first. With --account, the person sees in their access log that you looked.
+    """List messages, newest first. With --account, the person sees in their access log that you viewed them.
 
-    Each line has: id, time, channel, event, case, status, tries, reason.
+    Each line has: id, time, channel, event, case, status, attempts, reason.
 
     `sent` means that a provider has accepted the message, `delivered` that the provider has reported its arrival. At
     most 500 messages are listed.
@@ -59,8 +59,8 @@ def list_(number: str | None, account: str | None, failed: bool) -> None:
 @delivery.command()
 @click.argument("id_", metavar="ID", type=click.UUID)
 def show(id_: UUID) -> None:
-    """Print one message as JSON. Addresses and texts are not kept. Its recipient sees in their access log that you
-    looked."""
+    """Print one message as JSON. Addresses and texts are not stored. Its recipient sees in their access log that you
+    viewed it."""
     with _database().transaction() as session:
         row = _require_message(session, str(id_))
     _note_look(row.recipient)
@@ -71,9 +71,9 @@ def show(id_: UUID) -> None:
 @click.argument("ids", metavar="[ID]...", nargs=-1, type=click.UUID)
 @click.option("--all", "everything", is_flag=True, help="All that reached nobody, at most 500 at a time.")
 def retry(ids: Sequence[UUID], everything: bool) -> None:
-    """Try again to send messages that could not be sent. What was sent is not sent twice.
+    """Retry messages that could not be sent. What was sent is not sent twice.
 
-    --all leaves out what the same people were told on another channel. Name such a message to send it anyway.
+    --all leaves out what the same people have received on another channel. Name such a message to send it anyway.
     """
     if bool(ids) == everything:
         raise click.UsageError("give the ids of messages, or --all")

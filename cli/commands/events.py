@@ -1,4 +1,4 @@
-"""The command `onehall events`. It shows events that wait or could not be handled, and sends events again."""
+"""The command `onehall events`. It shows waiting events and dead letters, and redrives or replays events."""
 
 from __future__ import annotations
 
@@ -169,8 +169,8 @@ def _queues(subscriber: str | None) -> list[topology.Queue]:
 
 
 def _database_of(letter: DeadLetter) -> Database | None:
-    """Return the database of the service that could not handle the event. Return None for a department's program, which
-    keeps its own record of handled events."""
+    """Return the database of the service that could not handle the event. Return None for a department's subscriber,
+    which keeps its own record of handled events."""
     service = letter.queue.name.split(".")[0]
     return _database(service) if service in topology.SUBSCRIPTIONS else None
 

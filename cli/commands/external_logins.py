@@ -54,8 +54,8 @@ def add(
     """Add the upstream NAME, or change it. The button of a new one is not shown yet.
 
     Give a --label for each language, and the settings that `onehall upstream kinds` lists. Write a secret to a file,
-    and give --set client_secret=@FILE. The command asks the upstream whether it answers, and prints the addresses that
-    you register there, and one at which you sign in and see what arrives.
+    and give --set client_secret=@FILE. The command checks that the upstream responds, and prints the URLs that you
+    register there, and one at which you sign in and see what arrives.
 
     If NAME exists, labels and settings that you do not give stay as they are, and `changed` lists the others.
     """
@@ -117,7 +117,7 @@ def show(name: str) -> None:
 @upstream.command("try")
 @click.argument("name")
 def try_out(name: str) -> None:
-    """Print a new address at which you sign in to the upstream NAME, and see what arrives. It works for a day."""
+    """Print a new URL at which you sign in to the upstream NAME, and see what arrives. It works for a day."""
     _count_locked_out(name)
     _print(_addresses(name))
 

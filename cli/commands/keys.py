@@ -1,4 +1,5 @@
-"""The command `onehall key`. It manages the keys that sign tokens, and encrypts secret data again with new keys."""
+"""The command `onehall key`. It handles key rotation: it manages the keys that sign tokens, and re-encrypts secret data
+with new keys."""
 
 from __future__ import annotations
 
@@ -59,7 +60,7 @@ def _shown(stored_key: StoredKey, stored: list[StoredKey], now: datetime) -> dic
 
 @key.command()
 def rotate() -> None:
-    """Publish a new key for each algorithm. It begins to sign after 15 minutes, when all programs know it.
+    """Publish a new key for each algorithm. It begins to sign after 15 minutes, when all clients know it.
 
     The old key stays published as long as anything that it signed is valid. No token is refused, and nobody has to sign
     in again. If you run this again before the new key signs, nothing changes.
@@ -89,7 +90,7 @@ def revoke(kid: str) -> None:
 
 @key.command()
 def push() -> None:
-    """Create the keys that sign notices to browsers.
+    """Create the keys that sign Web Push notifications.
 
     They are printed as settings, and stored nowhere. If you change these keys, people have to turn on notices in their
     browsers again.
@@ -100,7 +101,7 @@ def push() -> None:
 
 @key.command()
 def reseal() -> None:
-    """Encrypt all secret data again with the current keys.
+    """Re-encrypt all secret data with the current keys.
 
     ONEHALL_COOKIE_KEY is for signing keys, sessions, ID numbers, phone numbers, email addresses, and the secrets of
     authenticator apps. If the database of `cases` is set in the environment, this also uses ONEHALL_CASES_KEY for
@@ -160,8 +161,8 @@ def _keys_of_cases() -> dict[str, tuple[str, str | None]]:
 def _reseal_columns(
     database: Database, key: str, columns: Iterable[SealedColumn], seal_for: Callable[[str], Seal]
 ) -> list[str]:
-    """Encrypt the columns again with the current key. Return one line of text for each column with values that could
-    not be decrypted, unless those values are soon deleted anyway."""
+    """Re-encrypt the columns with the current key. Return one line of text for each column with values that could not
+    be decrypted, unless those values are soon deleted anyway."""
     lost = []
     for column in columns:
         count, unopened = key_rotation.reseal(database, column, seal_for(column.purpose))

@@ -1,4 +1,5 @@
-"""The command `onehall case take-over`. It takes over the running cases of a department's former system."""
+"""The command `onehall case take-over`. Data import: it takes over the running cases of a department's legacy
+system."""
 
 from __future__ import annotations
 
@@ -64,7 +65,7 @@ _OTHER_NAME: Final = "applyer_name: somebody with another name has this ID numbe
 
 
 class TakeOverSettings(LimitSettings):
-    """The settings of `cases` that decide about time limits, and its key."""
+    """The settings of `cases` that determine deadlines, and its encryption key."""
 
     cases_key: SecretStr
     other_cases_key: SecretStr | None = None
@@ -82,18 +83,17 @@ class TakeOverSettings(LimitSettings):
     help="A folder with the cases' files: NUMBER/DOCUMENT.pdf, NUMBER_DOCUMENT.pdf, or NUMBER.jpg for the photo.",
 )
 def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, folder: Path | None) -> None:
-    """Take over the running cases of a department's former system.
+    """Take over the running cases of a department's previous system.
 
     FILES are its tables up_pro_accept, up_pro_process, up_pro_special_procedure, up_pro_material and up_pro_result, or
-    one list of cases: as text with separators, workbooks or JSON lines. Their names do not matter. Each may
-    have 50 MB, and all together 200,000 rows.
+    one list of cases: as text with separators, workbooks or JSON lines. Their names do not matter. Each may have 50 MB,
+    and all together 200,000 rows.
 
-    Each row that is left out is named by file and line, with the reason. All others are taken over.
-    Correct the files and run the
-    command again: it continues where it has ended. The output is a CSV file with the former and the new number of each
-    case, also of those from earlier runs.
+    Each row that is left out is named by file and line, with the reason. All others are taken over. Correct the files
+    and run the command again: it continues where it has ended. The output is a CSV file with the former and the new
+    number of each case, also of those from earlier runs.
 
-    Nobody gets a message about what has happened before. Exit code: 0, 1 if cases were left out because of faults, or 2
+    Nobody gets a message about what has happened before. Exit code: 0, 1 if cases were left out because of errors, or 2
     if nothing was done.
     """
     columns = _read_columns(explanation)
@@ -164,7 +164,7 @@ class _Run:
 
     def take(self, cases: Sequence[FormerCase], progress: Progress) -> Iterator[list[Pair]]:
         """Take over the cases. For each batch, yield the numbers of the cases that the platform now has. Counts and
-        faults go into the report."""
+        errors go into the report."""
         for start in range(0, len(cases), AT_ONCE):
             progress.text = f"{start:,} of {len(cases):,} running cases done"
             by_number = {former.number: former for former in cases[start : start + AT_ONCE]}

@@ -1,4 +1,4 @@
-"""Imports the files of cases that are taken over (`onehall case take-over --files`)."""
+"""Imports the files of a legacy system's cases (`onehall case take-over --files`)."""
 
 from __future__ import annotations
 
@@ -36,7 +36,8 @@ class _Unusable(Exception):
 
 
 class FileImport:
-    """A fault in a file is named and does not stop its case. A repeated run adds the files that are still missing."""
+    """Imports the files of one run. An error in a file is reported and does not stop its case. A repeated run adds the
+    files that are still missing."""
 
     def __init__(
         self,
@@ -78,7 +79,7 @@ class FileImport:
         return [file.document.code for file in files]
 
     def name_rest(self) -> None:
-        """Name the files whose cases were not taken over."""
+        """Report the files whose cases were not taken over."""
         rest = [*self._others, *(each.path for files in self._waiting.values() for each in files)]
         reason = "skipped: its name does not begin with the number of a case that is taken over"
         self._report.found.remarks += [Fault(str(path), 0, reason) for path in rest]

@@ -1,4 +1,4 @@
-"""The report of `onehall case take-over`: what has become of each row, and the sums."""
+"""The report of a legacy import (`onehall case take-over`): what has become of each row, and the totals."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The command `onehall events queues`. It shows how many events wait in each queue, since when, and who should read
-them."""
+"""The command `onehall events queues`. It shows the backlog: how many events wait in each queue, since when, and who
+should read them."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from cli.common.process_status import Told, Unfound
 from contracts import topology
 
 LATE = timedelta(minutes=15)
-"""If a queue's oldest event waits longer than this, something is wrong with its reader. The alert SubscriberLagging
+"""If a queue's oldest event waits longer than this, something is wrong with its consumer. The alert SubscriberLagging
 uses the same time."""
 
 LATE_TO_PUBLISH = timedelta(minutes=1)
@@ -82,7 +82,7 @@ def _stuck(told: Iterable[Told]) -> Iterator[Finding]:
 
 
 def waiting(told: Iterable[Told]) -> Iterator[str]:
-    """Yield a short text for each place where events or messages wait, with their number."""
+    """Yield a short text for each queue or table in which events or messages wait, with their number."""
     for each in told:
         said = each.said or {}
         for queue in said.get("queues", ()):

@@ -1,5 +1,5 @@
-"""The command `onehall registry`. It manages the registers that the platform asks for evidence. Each one answers for a
-department or an organisation."""
+"""The command `onehall registry`. It manages the registries that the platform queries for evidence. Each one answers
+for a department or an organisation."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def list_registries() -> None:
 @registry.command()
 @click.argument("name")
 def check(name: str) -> None:
-    """Check that the register NAME answers and knows us.
+    """Check that the register NAME responds and accepts our credentials.
 
     This asks it for a token, with the secret in ONEHALL_EVIDENCE_SECRETS.
     """

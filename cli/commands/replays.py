@@ -22,7 +22,7 @@ _LIST = text(
 
 
 def place(_: click.Context, parameter: click.Parameter, value: str | None) -> int | datetime | None:
-    """Read the value of `--from` or `--until`, which names a place in the history of events: `beginning`, a position,
+    """Parse the value of `--from` or `--until`, which names a point in the history of events: `beginning`, a position,
     or a time in UTC."""
     if value is None or value == BEGINNING:
         return 0 if value else None
@@ -48,7 +48,7 @@ def replay(subscriber: str, first: int | datetime, last: int | datetime | None) 
 
     --from and --until take a position (list-replays shows some), a time (UTC), or `beginning`. The event at the
     position --until is sent, too. If --until is a time, only events before it are sent. Each event has the header
-    `onehall-replay`, so a department's program knows that somebody asked for it. The platform's own services drop
+    `onehall-replay`, so a department's subscriber knows that somebody asked for it. The platform's own services drop
     events that they have handled already. For them, this does nothing unless an operator has deleted rows of their
     inbox.
     """

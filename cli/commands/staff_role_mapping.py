@@ -1,4 +1,4 @@
-"""The command `onehall upstream staff`. It gives staff the roles that their office's login says."""
+"""The command `onehall upstream staff`. It maps the groups of an office's external login to staff roles."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The command `onehall user`. It manages the accounts of citizens and staff. Every change is recorded in the access
-log, which `onehall audit` shows."""
+"""The command `onehall user`. It manages the accounts of citizens and staff. Every change is recorded in the access log
+(audit log), which `onehall audit` shows."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def add(
 
 
 def _read_password() -> str:
-    """Read one line from standard input and return it as the password. Nothing after it is read, because the program
+    """Read one line from standard input and return it as the password. Nothing after it is read, because the process
     that writes may keep the pipe open, or send the next password in it."""
     written = sys.stdin.buffer.readline()
     if b"\0" in written or written.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
@@ -118,7 +118,7 @@ def show(username: str) -> None:
 
     It has roles, sessions, the last sign-in, and why the person may be unable to sign in. `sign_in` shows locks and
     when they end, second factors, and unfinished recoveries. It also says which kinds of details are confirmed, such as
-    a phone number, but never shows them. Citizens see in their access log that you looked.
+    a phone number, but never shows them. Citizens see in their access log that you viewed it.
     """
     knows_locks = operator_settings().cookie_key is not None
     with identity_call().transaction() as tx:
@@ -198,8 +198,8 @@ def resume(username: str) -> None:
 def reset_factors(username: str) -> None:
     """Remove the second factors of USERNAME, who lost them.
 
-    Do this only for a person whom you have met. Sessions and tokens end, and the owner is told. Staff have to set up a
-    new second factor at the next sign-in.
+    Do this only for a person whom you have met. Sessions and tokens end, and the owner is notified. Staff have to set
+    up a new second factor at the next sign-in.
     """
     with identity_call().transaction() as tx:
         staff.reset_factors(tx, user_name_of(tx.session, username))

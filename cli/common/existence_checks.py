@@ -1,5 +1,5 @@
 """Checks whether a case, an account or a department exists after a command has found nothing about it. If it does not
-exist, the command ends with an error instead of an empty answer."""
+exist, the command ends with an error instead of empty output."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def require_case(number: str) -> None:
 
 def require_account(subject: str, said: str) -> None:
     """Raise `NotFound` if there has never been an account with this subject (its permanent id). Closed accounts count,
-    because they are still in the database. `said` is what the operator has typed, for the error."""
+    because they are still in the database. `typed_name` is what the operator has typed, for the error."""
     with identity_database().transaction() as session:
         if not session.execute(_HAS_ACCOUNT, {"subject": subject}).scalar():
             raise NotFound("account", said)

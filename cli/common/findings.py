@@ -1,5 +1,5 @@
-"""What `onehall doctor` and similar commands find. Each finding is a code with values, and its words are in one
-catalogue: `locales/<language>/findings.po`."""
+"""The findings of `onehall doctor` and similar commands. Each finding is a code with values, and its texts are in one
+message catalogue: `locales/<language>/findings.po`."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ class Finding:
     """One thing that a command has found out about the platform.
 
     `code` names what it is, and `values` has the details, without personal data. The catalogue has up to four texts for
-    a code, which may contain the values: `<code>.what` names the thing, `<code>.says` tells how it is, `<code>.hurt`
-    what people notice, and `<code>.next` what to do if there is no command for it. The fields `what`, `says` and `hurt`
+    a code, which may contain the values: `<code>.what` names the thing, `<code>.says` is the message, `<code>.hurt` the
+    impact on people, and `<code>.next` what to do if there is no command for it. The fields `what`, `says` and `hurt`
     can name other texts to use instead. If `hurt` is set, the text `<hurt>.next` says what to do. The texts in `says`
     are joined.
     """
@@ -32,7 +32,7 @@ class Finding:
     says: tuple[str, ...] = ()
     hurt: str | None = None
     more: Mapping[str, Any] = field(default_factory=dict)
-    """Details that `--json` also has outside of `values`, where programs of earlier versions look for them."""
+    """Details that `--json` also has outside of `values`, where scripts written for earlier versions expect them."""
 
     def in_words(self, language: str = ENGLISH) -> Line:
         texts = _texts(language)

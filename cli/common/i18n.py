@@ -1,4 +1,5 @@
-"""Says in which language a command speaks to people: that of the environment, as for other programs."""
+"""Internationalisation (i18n) of the command line: translates its texts into the language of the environment's
+locale."""
 
 from __future__ import annotations
 

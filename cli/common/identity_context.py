@@ -1,4 +1,4 @@
-"""What the commands that work on accounts and clients need: the encryption keys of `identity`, and the login name of
+"""The context in which commands for accounts and clients call `identity`: its encryption keys, and the login name of
 the operator who runs the command."""
 
 from __future__ import annotations
@@ -61,8 +61,8 @@ def _keys() -> Keys:
 def at_once(function: Callable[..., Any], *arguments: Any) -> Any:
     """Call a function directly and return its result.
 
-    This replaces a function of the service `identity`, which runs slow work elsewhere so that other calls need not
-    wait. A command has no other calls that could wait.
+    This replaces a function of the service `identity`, which offloads slow work so that other requests need not wait. A
+    command has no other requests that could wait.
     """
     return function(*arguments)
 
@@ -93,8 +93,8 @@ def vault() -> Vault:
 
 
 def user_name_of(session: Session, said: str) -> str:
-    """Return the user name of the account that the operator means. `said` is the user name, or else the phone number,
-    email address or ID number of the account. Raise `NotFound` if there is none."""
+    """Return the user name of the account that the operator means. `identifier` is the user name, or else the phone
+    number, email address or ID number of the account. Raise `NotFound` if there is none."""
     return queries.name_of(session, queries.find(session, vault, said))
 
 

@@ -1,4 +1,4 @@
-"""Reads options of commands that have a name and a value."""
+"""Parses command-line options of the form NAME=VALUE."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import click
 
 def pairs(_context: click.Context, _option: click.Parameter, given: tuple[str, ...]) -> dict[str, str]:
     """Read options of the form NAME=VALUE. A value that begins with @ is the name of a file that has the value, because
-    other people on this machine can read what stands in a command."""
+    other people on this machine can read a command's arguments."""
     read = {}
     for each in given:
         name, separator, value = each.partition("=")

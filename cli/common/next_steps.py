@@ -54,7 +54,7 @@ def end_of(process: str) -> str:
 
 
 def bring_back(process: str) -> str:
-    """Return the command for a process of which no replica answers. On a local platform, the command restarts the
+    """Return the command for a process of which no replica responds. On a local platform, the command restarts the
     process, and names the log if that fails. Elsewhere it shows why the process does not run."""
     return f"onehall restart {process}" if _is_local() else end_of(process)
 

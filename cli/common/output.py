@@ -1,5 +1,5 @@
-"""The form in which `onehall doctor` and similar commands print what they found: lines for people or JSON for programs,
-and an exit code."""
+"""The output format of `onehall doctor` and similar commands: lines for people or JSON for scripts, and an exit
+code."""
 
 from __future__ import annotations
 
@@ -34,10 +34,11 @@ _SHOWN = {State.WRONG: "WRONG", State.UNSEEN: "?", State.NOTE: "note", State.WEL
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One line of the answer of a command such as `onehall doctor`.
+    """One line of the output of a command such as `onehall doctor`.
 
-    `what` names the thing, and `says` how it is. The other fields are optional: since when this is so, what people
-    notice of it (`hurt`), and which command the operator should run next.
+    `what` names the thing, and `says` is the message. The other fields are optional: since when this is so, the impact
+    on people (`hurt`), and which command the operator should run next. The names of the fields are keys of the JSON
+    output.
     """
 
     state: State
@@ -79,7 +80,7 @@ def answer(lines: Iterable[Line], *, as_json: bool, verdict: str | None = None, 
 
 with_json = click.option("--json", "as_json", is_flag=True, help="Print one JSON object, for programs.")
 """The option `--json`, which `onehall doctor` and similar commands have. With it, they print one JSON object for
-programs."""
+scripts."""
 
 
 def _print(lines: Sequence[Line], language: str) -> None:

@@ -1,4 +1,4 @@
-"""Runs several checks at the same time, so that one without an answer does not delay the others."""
+"""Runs several checks in parallel with a timeout, so that one that hangs does not delay the others."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ LIMIT_SECONDS = 8.0
 
 
 def look(looks: Mapping[K, Callable[[], T]], seconds: float = LIMIT_SECONDS) -> dict[K, T | Exception]:
-    """Call all functions at the same time, and return the result or the error of each by its key. If a function has not
+    """Call all functions in parallel, and return the result or the error of each by its key. If a function has not
     returned after `seconds`, its error is a `TimeoutError`."""
     answers: queue.SimpleQueue[tuple[K, T | Exception]] = queue.SimpleQueue()
 

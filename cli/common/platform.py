@@ -41,7 +41,7 @@ def operator_settings() -> OperatorSettings:
 
 
 def broker_uri() -> str:
-    """Return the address of the broker. Raise `ClickException` if it is not set in the environment."""
+    """Return the URL of the broker. Raise `ClickException` if it is not set in the environment."""
     settings.load_local_environment()
     if uri := os.environ.get("AMQP_URI"):
         return uri

@@ -1,4 +1,4 @@
-"""Asks every running process of the platform for its state. `chassis.observability.statusz` gives the answer there."""
+"""Polls the status endpoint (`chassis.observability.statusz`) of every running process of the platform."""
 
 from __future__ import annotations
 
@@ -26,17 +26,17 @@ _NOWHERE = ""
 
 
 class Unfound(Exception):
-    """The command does not know at which addresses the platform's processes answer. The argument is the code of the
-    finding that says why (`cli.common.findings`)."""
+    """The command does not know at which hosts and ports the platform's processes listen. The argument is the code of
+    the finding that says why (`cli.common.findings`)."""
 
 
 @dataclass(frozen=True, slots=True)
 class Told:
-    """The answer of one process to the question for its state. `said` is the state, or None if the process has not
-    answered. Each replica answers for itself.
+    """The response of one process's status endpoint. `status` is None if the process has not responded. Each replica
+    responds for itself.
 
-    `name` is the name of the process. On Kubernetes it is an address instead, so we do not know which process it is if
-    it does not answer.
+    `name` is the name of the process. On Kubernetes it is an IP address and port instead, so we do not know which
+    process it is if it does not respond.
     """
 
     name: str
@@ -56,7 +56,8 @@ def expected() -> list[topology.Process]:
 
 
 def ask_all() -> list[Told]:
-    """Ask every process of the platform for its state. Raise `Unfound` if their addresses are not known."""
+    """Poll the status of every process of the platform. Raise `ProcessesNotFound` if their hosts and ports are not
+    known."""
     settings.load_local_environment()
     if os.environ["ONEHALL_ENVIRONMENT"] == "local":
         return ask_local(_local_ports())
@@ -64,7 +65,7 @@ def ask_all() -> list[Told]:
 
 
 def ask_local(ports: Mapping[str, int]) -> list[Told]:
-    """Ask the processes of a local platform. `ports` maps their names to their ports."""
+    """Poll the processes of a local platform. `ports` maps their names to their ports."""
     ours = {process.name for process in expected()}
     return _ask_at({name: f"127.0.0.1:{port}" for name, port in ports.items() if topology.process_of(name) in ours})
 
@@ -91,7 +92,7 @@ def _local_ports() -> dict[str, int]:
 
 
 def are_stand_ins_gone() -> bool:
-    """Whether the port of a local platform's own mail server is closed. A mail server of others is never asked."""
+    """Whether the port of a local platform's own mail server is closed. An external mail server is never contacted."""
     if os.environ.get("ONEHALL_ENVIRONMENT") != "local":
         return False
     place = "127.0.0.1", _local_ports().get("smtp", 0)
@@ -106,10 +107,10 @@ def are_stand_ins_gone() -> bool:
 
 
 def _by_name() -> dict[str, str]:
-    """Return the addresses of all processes, as the name service knows them.
+    """Return the IP address and port of all processes, by DNS.
 
-    On Kubernetes one name leads to the addresses of all pods, so each address is also its own key. With Compose the key
-    is the name of the process, which the name service only knows while the process runs.
+    On Kubernetes one name resolves to the IP addresses of all pods, so each address is also its own key. With Compose
+    the key is the name of the process, which resolves only while the process runs.
     """
     if everyone := _addresses(topology.EVERY_PROCESS):
         return {address: address for address in everyone}

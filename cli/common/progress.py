@@ -1,4 +1,4 @@
-"""Shows on the standard error what a long command is doing. A short one shows nothing."""
+"""Progress indicator: shows on standard error what a long command is doing. A short one shows nothing."""
 
 from __future__ import annotations
 

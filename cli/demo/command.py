@@ -104,7 +104,7 @@ def play(is_meant: bool) -> None:
 @demo.command()
 @click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
 def mails(folder: Path) -> None:
-    """Print the emails that a local platform has kept in FOLDER, oldest first.
+    """Print the emails that a local platform has stored in FOLDER, oldest first.
 
     A local platform sends no email to anybody. The folder is var/mail, or /tmp/mail in Compose's `mail-sink`.
     """
@@ -115,9 +115,9 @@ def mails(folder: Path) -> None:
 
 
 def _local_base() -> str:
-    """Return the address of the local platform. Raise `ClickException` if the settings are those of another one.
+    """Return the URL of the local platform. Raise `ClickException` if the settings are those of another one.
 
-    Somebody's shell may have only the address of another platform, and then the other settings are the local ones.
+    Somebody's shell may have only the URL of another platform, and then the other settings are the local ones.
     """
     settings = operator_settings()
     if settings.environment != "local":

@@ -1,5 +1,5 @@
-"""The demo's story of a case that two regions share. It is filed at a hall in Chengdu and decided in Guang'an, and the
-citizen collects the result in Chengdu."""
+"""The demo's story of a cross-region case. It is filed at a hall in Chengdu and decided in Guang'an, and the citizen
+collects the result in Chengdu."""
 
 from __future__ import annotations
 

@@ -26,7 +26,7 @@ _PAGES = {CITIZEN: (ZHELIBAN, "/account/"), OFFICER: (WECOM, "/department/")}
 @dataclass(frozen=True)
 class LoginsStory:
     """What happened in the story of the external logins. `presses` says how many clicks each person needed to sign in.
-    `sign_in` is the address of the sign-in page, and `contacts` that of the office's list of staff."""
+    `sign_in` is the URL of the sign-in page, and `contacts` that of the office's list of staff."""
 
     presses: dict[str, int]
     sign_in: str
@@ -34,8 +34,8 @@ class LoginsStory:
 
 
 def connect(url: str) -> None:
-    """Set up both external logins, so that the sign-in page shows their buttons. `url` is the address at which they
-    answer. Staff of the office get roles according to their department."""
+    """Set up both external logins, so that the sign-in page shows their buttons. `url` is the URL at which they listen.
+    Staff of the office get roles according to their department."""
     with identity_call().transaction() as tx:
         for name, login in logins(url).items():
             if store.get(tx.session, name) is None:

@@ -1,5 +1,5 @@
-"""The demo's story of a combined application: a child is born, and the parents fill in one form for three departments.
-The departments work at the same time, and one of them refuses its part."""
+"""The demo's story of a joint case (combined application): a child is born, and the parents fill in one form for three
+departments. The departments work at the same time, and one of them refuses its part."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reads the emails that a local platform has kept in its folder `var/mail` (`onehall.local.fakes.mail_sink`)."""
+"""Reads the emails that a local platform has stored in its Maildir `var/mail` (`onehall.local.fakes.mail_sink`)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 
 PLACES = ("new", "cur")
-"""The subfolders with emails. A mail program moves those that somebody has read to the second one."""
+"""The subfolders with emails. A mail client moves those that somebody has read to the second one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +22,7 @@ class KeptMail:
 
 class KeptMails:
     """The emails in `folder`. If `only_new` is true, these are only the emails that arrive after this object was
-    created. Use this to wait for an email, because reading thousands of former ones takes longer than the email."""
+    created. Use this to wait for an email, because reading thousands of earlier ones takes longer than the email."""
 
     def __init__(self, folder: Path, *, only_new: bool = False) -> None:
         self._folder = folder
@@ -38,14 +38,13 @@ class KeptMails:
 
 
 def _key(path: Path) -> str:
-    """Return the part of a file's name that stays when a mail program marks the email as read."""
+    """Return the part of a file's name that stays when a mail client marks the email as read."""
     return path.name.partition(":")[0]
 
 
 @cache
 def read(path: Path) -> KeptMail:
-    """Return the email in a file. Each file is read only once, because whoever waits for an email looks again and
-    again."""
+    """Return the email in a file. The result is cached, because whoever waits for an email polls the folder."""
     mail = message_from_bytes(path.read_bytes(), policy=policy.default)
     part = mail.get_body(("plain",))
     text = str(part.get_content()) if part else ""

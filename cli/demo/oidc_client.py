@@ -1,4 +1,4 @@
-"""A small OpenID Connect client for the demo and the tests. It signs in like the programs of the four channels.
+"""A small OpenID Connect client for the demo and the tests. It signs in like the clients of the four channels.
 
 It can sign a person in as a browser would, sign a kiosk in with the person's phone, and get a token with which a clerk
 acts for a citizen.
@@ -26,7 +26,7 @@ PRESENCE = "urn:onehall:params:oauth:token-type:presence"
 
 @dataclass(frozen=True, slots=True)
 class Client:
-    """A program that is registered as a client of the platform. If it has no secret, it is a public client."""
+    """An OAuth client that is registered with the platform. If it has no secret, it is a public client."""
 
     client_id: str
     redirect_uri: str | None = None
@@ -35,7 +35,7 @@ class Client:
 
 
 class SignInFailed(Exception):
-    """The sign-in did not end with an authorization code. The argument says what the platform answered instead."""
+    """The sign-in did not end with an authorization code. The argument says what the platform responded instead."""
 
 
 def sign_in(
@@ -54,7 +54,7 @@ def sign_in(
     verifier = generate_token(48)
     url, _ = session.create_authorization_url(endpoints["authorization_endpoint"], code_verifier=verifier)
     answer = authorize(browser, url, session.redirect_uri, username, password)
-    # RFC 9207, section 2.4: refuse an answer that another server than the platform has sent
+    # RFC 9207, section 2.4: refuse a response that another server than the platform has sent
     if parse_qs(urlsplit(answer).query).get("iss") != [endpoints["issuer"]]:
         raise SignInFailed("the answer is of another issuer")
     session.fetch_token(endpoints["token_endpoint"], authorization_response=answer, code_verifier=verifier)
@@ -71,7 +71,7 @@ def sign_in_device(base: str, client: Client, name: str, phone: httpx2.Client) -
     endpoints = _discover(base)
     form = {"client_id": client.client_id, "scope": client.scope, "device_name": name}
     started = _ask("POST", endpoints["device_authorization_endpoint"], data=form)
-    # the device shows this address as a QR code, and the phone opens it
+    # the device shows this URL as a QR code, and the phone opens it
     question = phone.get(started["verification_uri_complete"])
     if question.status_code != httpx2.codes.OK or name not in question.text:
         raise SignInFailed("the phone was not asked about the device")
@@ -99,8 +99,8 @@ def exchange(base: str, client: Client, clerk: OAuth2Client, presence_token: str
 
 
 def introspect(base: str, client: Client, token: str) -> dict[str, Any]:
-    """Ask the platform whether a token of this client is valid and what it contains (RFC 7662), and return the
-    answer."""
+    """Token introspection: ask the platform whether a token of this client is valid and what it contains (RFC 7662),
+    and return the response."""
     endpoint, credentials = _discover(base)["introspection_endpoint"], (client.client_id, client.secret or "")
     return _ask("POST", endpoint, auth=credentials, data={"token": token})
 
@@ -141,8 +141,8 @@ def _ask(method: str, url: str, **sent: Any) -> dict[str, Any]:
 
 def authorize(browser: httpx2.Client, url: str, redirect_uri: str, username: str, password: str) -> str:
     """Do what a browser does in a sign-in: follow the redirects from the authorization endpoint to the client's
-    redirect URI. On the way, fill in the pages that ask for a password or for consent. Return the last address, which
-    has the code."""
+    redirect URI. On the way, fill in the pages that ask for a password or for consent. Return the last URL, which has
+    the code."""
     response = browser.get(url)
     for _ in range(_MAX_STEPS):
         if response.has_redirect_location:
@@ -171,8 +171,8 @@ def _submit(browser: httpx2.Client, page: httpx2.Response, known: dict[str, str]
 
 
 class _Form(HTMLParser):
-    """The form on a page that asks for a password or a decision: its address, its hidden fields, and the names of all
-    fields."""
+    """The form on a page that asks for a password or a decision: its action URL, its hidden fields, and the names of
+    all fields."""
 
     def __init__(self, html: str) -> None:
         super().__init__()

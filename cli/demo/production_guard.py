@@ -1,5 +1,5 @@
-"""Keeps the demo's invented people out of a platform that real people use, if somebody has left its address in the
-shell."""
+"""Production guard: keeps the demo's invented people out of a platform that real people use, if somebody has left its
+URL in the shell."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ IS_REAL: Final = {
         SELECT EXISTS (SELECT FROM cases) AND NOT EXISTS (SELECT FROM subscriptions WHERE created_by = 'demo')
         """,
 }
-"""Ask a database whether it has people or cases, and nothing of the demo."""
+"""Queries that check whether a database has people or cases, and nothing of the demo."""
 
 
 def require_test_platform(*names: str) -> None:

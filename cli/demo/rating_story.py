@@ -1,5 +1,5 @@
-"""The demo's story of a bad rating. The department has to answer it and put things right. The matter only ends when the
-citizen says so."""
+"""The demo's story of a bad rating. The department has to answer it and put things right. The rectification only ends
+when the citizen says so."""
 
 from __future__ import annotations
 
@@ -59,8 +59,8 @@ def play(
     password: str,
     wait: Callable[[str, Callable[[], list[dict[str, Any]] | None]], list[dict[str, Any]]],
 ) -> RatingStory:
-    """Play the story of the bad rating, and return what happened. `wait` is a function that calls another function
-    again and again until it returns something."""
+    """Play the story of the bad rating, and return what happened. `wait` is a function that polls another function
+    until it returns something."""
     with closing(sign_in(base, web, CITIZEN, password)) as citizen:
         number = _be_served(citizen, officer)
         citizen.post(f"/api/v1/cases/{number}/rating", json=RATING).raise_for_status()

@@ -1,5 +1,5 @@
-"""Invents a year of cases for `onehall demo year`. In its last month two things go wrong: a step takes nine days, and a
-photo is never accepted.
+"""Generates a year of sample cases for `onehall demo year`. In its last month two things go wrong: a step takes nine
+days, and a photo is never accepted.
 
 The commands of `cases` do everything, in the order in which it would have happened. So the data is stored like that of
 real cases, but with times in the past.
@@ -36,7 +36,7 @@ MONTHS: Final = 13
 ORDINARY: Final = 6
 SLOW: Final = {0: 14, 1: 4, 12: 2}
 UNREADABLE_PHOTOS: Final = {0: 13, 1: 3, 12: 1}
-"""How many cases have a fault. The keys say how many months before the last one they are filed."""
+"""How many cases go wrong. The keys say how many months before the last one they are filed."""
 
 DEPARTMENT: Final = "civil-affairs"
 PERMIT, CARD = "residence-permit", "elderly-card"
@@ -133,7 +133,7 @@ class Year:
         self._act(self._staff.clerk, _at(fetched_on, 15), number, "deliver", details={"way": "counter"})
 
     def _given_up(self, day: date) -> Story:
-        """Somebody sends a photo that nobody can recognise. They are asked for another one, and give up."""
+        """Somebody sends a photo that nobody can recognise. They are asked for another one, and withdraw."""
         yield _at(day, 10)
         person = next(self._people[CARD])
         number = self._file(CARD, person, _at(day, 10))

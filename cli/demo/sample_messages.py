@@ -1,4 +1,4 @@
-"""Invents messages for `onehall demo year`. Several unrelated people ask for the same thing, each in their own
+"""Generates sample messages for `onehall demo year`. Several unrelated people ask for the same thing, each in their own
 words."""
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
-"""Creates a year of invented applications and messages on the running platform, and counts them, for
+"""Creates a year of sample data (invented applications and messages) on the running platform, and counts them, for
 `onehall demo year`.
 
-With this data, people can try the page that tells a department what to improve. In the last month, three things go
+With this data, people can try the page that shows a department what to improve. In the last month, three things go
 wrong. If the command was interrupted, running it again adds what is missing.
 """
 

@@ -1,4 +1,4 @@
-"""Creates the demo's accounts, clients, subscriptions and standard texts, for `onehall demo seed`."""
+"""Seeds the demo's accounts, clients, subscriptions and standard texts, for `onehall demo seed`."""
 
 from __future__ import annotations
 

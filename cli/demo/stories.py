@@ -80,7 +80,7 @@ class Story:
 @dataclass(frozen=True)
 class Cast:
     """The people of the demo's first story, each signed in over their own channel. `hall` is the OAuth client of the
-    program at the counter."""
+    application at the counter."""
 
     base: str
     hall: Client
@@ -92,8 +92,7 @@ class Cast:
 
 
 def play() -> None:
-    """Play all stories of the demo and print them. End the program with an error if something did not happen as
-    expected."""
+    """Play all stories of the demo and print them. Exit with an error if something did not happen as expected."""
     base = os.environ["ONEHALL_BASE_URL"]
     try:
         story = play_story(base)
@@ -172,7 +171,7 @@ def _live_through(cast: Cast) -> Story:
 def _file_at_the_counter(cast: Cast, form: dict[str, Any]) -> tuple[str, dict[str, Any]]:
     """Let the clerk read the citizen's card and file the application in the citizen's name, with a token for this.
 
-    Return the case's number, and what the platform says about the token.
+    Return the case's number, and the result of the token's introspection.
     """
     card = {"id_number": PARTICULARS["citizen"].id_number}
     proof = cast.clerk.post("/api/v1/presence", json=card).raise_for_status().json()
@@ -227,13 +226,13 @@ def _subjects(mails: KeptMails, number: str, count: int) -> list[str] | None:
 
 
 def _received_by_department(base: str, number: str) -> Iterator[dict[str, Any]]:
-    """Run the department's own program and yield the events of this case that it receives, until the last one has
-    arrived. The program signs in as the department's own client."""
+    """Run the department's own subscriber and yield the events of this case that it receives, until the last one has
+    arrived. The subscriber signs in as the department's own client."""
     uri = os.environ["ONEHALL_SUBSCRIBER_AMQP_URI"]
     command = [sys.executable, "-m", "departments", "--department", DEPARTMENT]
     client = {"ISSUER": base, "CLIENT_ID": f"dept-{DEPARTMENT}", "CLIENT_SECRET": SECRET}
-    # with an account in the address, no token is used: the developer's own broker may have one account for all
-    # programs, and may not accept tokens
+    # with an account in the URL, no token is used: the developer's own broker may have one account for all clients, and
+    # may not accept tokens
     credentials = {} if urlsplit(uri).username else {f"ONEHALL_{name}": value for name, value in client.items()}
     environment = os.environ | credentials | {"ONEHALL_AMQP_URI": uri}
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as subscriber:

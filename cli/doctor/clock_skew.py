@@ -1,5 +1,5 @@
-"""Finds what `onehall doctor` says about clocks. Processes whose clocks are off by the same time share a finding,
-because they share the cause: their machine's clock, the database's, or that of this command."""
+"""Checks clock skew for `onehall doctor`. Processes whose clocks are off by the same time share a finding, because they
+share the cause: their machine's clock, the database's, or that of this command."""
 
 from __future__ import annotations
 

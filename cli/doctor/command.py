@@ -1,5 +1,5 @@
-"""The command `onehall doctor`. It checks everything that the platform needs, and says whether a fault is in the
-platform or in something that others run."""
+"""The command `onehall doctor`. It runs health checks of everything that the platform needs, and says whether a failure
+is in the platform or in a third party's system."""
 
 from __future__ import annotations
 
@@ -60,12 +60,12 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
     You see since when it is wrong, what people notice, and which command comes next. There is a line for each process
     and database, for disk, broker, email, text messages, registers and files, and for everything that ends within 30
-    days. The processes report what they last saw, so no outside server is asked. Exit code: 0 if all is well, 1 if
+    days. The processes report what they last saw, so no external server is contacted. Exit code: 0 if all is well, 1 if
     something is wrong, 2 if not everything could be checked.
     """
     if policies and not is_hardening:
         raise click.UsageError("--policies needs --hardening")
-    # programs read the same with every language
+    # scripts get the same output with every language
     language = ENGLISH if as_json else chosen()
     if "ONEHALL_ENVIRONMENT" not in os.environ and not settings.local_environment():
         sys.exit(words("no-platform", {"file": state_folder() / "environment"}, language))
@@ -92,7 +92,7 @@ def _find() -> list[Finding]:
     }
     of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
     looks = parallel.look(tables | of_cases, seconds)
-    # these come first, because they may be the cause of the other faults
+    # these come first, because they may be the cause of the other failures
     found = [*_about_disk(told), *held, *_about_alerts(), *_about_processes(told)]
     seen = dependency_reports.reported(told) if isinstance(told, list) else {}
     if isinstance(known := looks["logins"], external_logins.Logins):
@@ -179,7 +179,7 @@ def _about_process(name: str, replicas: Sequence[Told]) -> Finding:
 
 
 def _about_stand_ins(told: Iterable[Told]) -> Iterator[Finding]:
-    """Yield a finding if the process `stand-ins` is down. On a local platform, it replaces the mail server and other
+    """Yield a finding if the process `stand-ins` is down. On a local platform, it fakes the mail server and other
     external servers. The other processes may not use it for minutes, so they would not notice that it is gone."""
     if any(each.said for each in told) and process_status.are_stand_ins_gone():
         yield Finding(State.WRONG, "stand-ins-down", next=next_steps.bring_back("stand-ins"))
@@ -198,7 +198,7 @@ def _about_seals(told: Iterable[Told]) -> Iterator[Finding]:
 
 def _about_calendar(told: Iterable[Told]) -> Iterator[Finding]:
     """Yield a finding if the calendar of days off ends soon, or has ended. The next year's days off are announced in
-    November. Without them, time limits may end on a wrong day."""
+    November. Without them, deadlines may fall on a wrong day."""
     entry = statusz.CALENDAR_KNOWN_UNTIL
     known = [date.fromisoformat(each.said[entry]) for each in told if each.said and entry in each.said]
     today = datetime.now(UTC).date()
@@ -217,7 +217,7 @@ def _about_proxies(told: Iterable[Told]) -> Iterator[Finding]:
         yield Finding(State.WRONG, "proxy-not-trusted", {"addresses": addresses}, since)
 
 
-# Findings about things that processes need
+# Findings about the dependencies of processes
 
 
 def _about_part(part: str, seen: Sequence[Sight]) -> Finding:
@@ -267,7 +267,7 @@ def _about_alerts() -> Iterator[Finding]:
 
 def _about_disk(told: object) -> Iterator[Finding]:
     """Yield the finding about the disk. On other platforms than a local one, this command may run on any machine, so
-    the processes say how full their disks are."""
+    the processes report how full their disks are."""
     if os.environ["ONEHALL_ENVIRONMENT"] != "local":
         yield from _about_disks_of(told if isinstance(told, list) else [])
         return
@@ -280,7 +280,7 @@ def _about_disk(told: object) -> Iterator[Finding]:
 
 
 def _about_disks_of(told: Iterable[Told]) -> Iterator[Finding]:
-    """Yield one finding, about the fullest disk. A process of an earlier release does not tell of its disk."""
+    """Yield one finding, about the fullest disk. A process of an earlier release does not report its disk."""
     said = [(each.name, (each.said or {}).get(statusz.DISK_FREE)) for each in told]
     disks = [(name, disk_space.Free(free["size"], free["ratio"])) for name, free in said if free]
     if not disks:

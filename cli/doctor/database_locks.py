@@ -1,5 +1,5 @@
-"""Finds what `onehall doctor` says about locks that hold up the services in their databases. Somebody who works in a
-database by hand and does not end the transaction can stop every filing."""
+"""Finds for `onehall doctor` the database locks that block the services. Somebody who works in a database by hand and
+does not end the transaction can stop every filing."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from cli.common.output import State
 from contracts import topology
 
 LASTS_SECONDS = 1.0
-"""A lock that is still there after this time counts as a fault. Our own transactions are shorter."""
+"""A lock that is still there after this time counts as a problem. Our own transactions are shorter."""
 
 # `pg_blocking_pids` also names sessions that wait themselves, so only those are selected that wait for nobody. The text
-# of a query is never read, because it may have personal data. PostgreSQL tells when a transaction has begun only to its
+# of a query is never read, because it may have personal data. PostgreSQL shows when a transaction has begun only to its
 # own role and to monitors. Others see since when somebody waits for it.
 _HOLDERS = text(
     """
@@ -51,7 +51,7 @@ _HOLDERS = text(
 
 
 def find() -> list[Finding]:
-    """Return a finding for each session that holds up others. Databases that do not answer are left out, because there
+    """Return a finding for each session that blocks others. Databases that do not respond are left out, because there
     is a finding about them already."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
     looks = parallel.look({name: partial(_look_at, name) for name in named}, parallel.LIMIT_SECONDS - 1)

@@ -1,4 +1,4 @@
-"""Finds what `onehall doctor` says about the databases of the services."""
+"""Health checks of the services' databases for `onehall doctor`."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ _READ_ONLY = text(
 
 
 def look() -> dict[str, Finding | None]:
-    """Map each service to the fault of its database, or to None if the database works. The databases are tried from
-    this command."""
+    """Map each service to the finding about its database's failure, or to None if the database works. This command
+    connects to the databases itself."""
     named = [name for name in topology.SERVICES if os.environ.get(_setting(name))]
     answers = parallel.look({name: partial(_look_at, name) for name in named}, parallel.LIMIT_SECONDS - 1)
     return {
@@ -41,8 +41,8 @@ def look() -> dict[str, Finding | None]:
 
 
 def faults(from_here: Mapping[str, Finding | None], sights: dict[str, list[Sight]]) -> Iterator[Finding]:
-    """Yield a finding for each database. `from_here` is the result of `look`. `sights` are the reports of the
-    processes, and this function removes the reports about databases from them."""
+    """Yield a finding for each database. `from_here` is the result of `check`. `dependency_reports` are the reports of
+    the processes, and this function removes the reports about databases from them."""
     for service in topology.SERVICES:
         reports = sights.pop(f"{dependency_health.DATABASE} {service}", [])
         seen = standing_fault(reports)

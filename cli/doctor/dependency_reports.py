@@ -1,5 +1,5 @@
-"""Collects what the platform's processes report about things that they need, such as the broker, and decides which
-report counts if they differ."""
+"""Collects what the platform's processes report about the health of their dependencies, such as the broker, and decides
+which report counts if they differ."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from cli.common.process_status import Told
 from contracts import topology
 
 SURE = timedelta(minutes=1)
-"""Something that had a fault counts as working again only if a process has used it successfully at least this long
-after the fault."""
+"""A dependency that has failed counts as working again only if a process has used it successfully at least this long
+after the failure."""
 
 
 @dataclass(frozen=True, slots=True)
 class Sight:
-    """What a process reports about something that it needs, such as the broker.
+    """What a process reports about a dependency, such as the broker.
 
-    `fault` is what is wrong with the thing, or None if it works. `since` says since when this is so, and `at` when the
-    process used the thing last.
+    `error` is what is wrong with it, or None if it works. `since` says since when this is so, and `at` when the process
+    last used it.
     """
 
     process: str
@@ -33,8 +33,7 @@ class Sight:
 
 
 def reported(told: Iterable[Told]) -> dict[str, list[Sight]]:
-    """Map the name of each thing that processes need to the reports about it. For a database, the name also contains
-    its service."""
+    """Map the name of each dependency to the reports about it. For a database, the name also contains its service."""
     services = {process.name: process.database for process in topology.processes()}
     sights: defaultdict[str, list[Sight]] = defaultdict(list)
     for each in told:
@@ -49,7 +48,7 @@ def reported(told: Iterable[Told]) -> dict[str, list[Sight]]:
 
 
 def standing_fault(seen: Iterable[Sight]) -> Sight | None:
-    """Return the report of the fault that still exists and has lasted longest, or None if the thing works."""
+    """Return the report of the failure that still exists and has lasted longest, or None if the dependency works."""
     seen = list(seen)
     worked = max((each.at for each in seen if each.fault is None), default=None)
     faults = [each for each in seen if each.fault and not (worked and worked - each.at > SURE)]

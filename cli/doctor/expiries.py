@@ -1,5 +1,5 @@
-"""Finds what `onehall doctor` says about things that end within 30 days or have just ended: clients, agreements,
-certificates and signing keys."""
+"""Checks for `onehall doctor` what expires within 30 days or has just expired: clients, agreements, TLS certificates
+and signing keys."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from services.identity.settings import IdentitySettings
 
 SOON = timedelta(days=30)
 JUST_NOW = timedelta(days=7)
-"""How long something is still listed after its end, because the end may be the cause of a problem."""
+"""How long something is still listed after it has expired, because that may be the cause of a problem."""
 
 _CLIENTS = text(
     "SELECT id, ends_at FROM clients WHERE NOT is_disabled AND ends_at BETWEEN :since AND :until ORDER BY ends_at, id"
@@ -57,8 +57,8 @@ def _in_identity() -> list[Finding]:
 
 
 def _late_keys(session: Session, now: datetime) -> Iterator[Finding]:
-    """Yield a finding for each signing key that should have been replaced before now. `identity` replaces these keys by
-    itself, so they have no fixed end."""
+    """Yield a finding for each signing key that should have been rotated before now. `identity` rotates these keys by
+    itself, so they have no fixed expiry."""
     default = IdentitySettings.model_fields["signing_key_days"].default
     longest = timedelta(days=int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default))
     stored = signing_keys.list_keys(session)
@@ -82,8 +82,8 @@ def _extend(kind: str, name: str) -> str:
 
 
 def _of_servers() -> list[Finding]:
-    """Return a finding for each certificate that ends soon, or has ended. These are the certificates that the
-    platform's gateway and the broker show to programs that connect."""
+    """Return a finding for each TLS certificate that expires soon, or has expired. These are the certificates that the
+    platform's gateway and the broker present to clients."""
     now = datetime.now(UTC)
     found = []
     shown = (os.environ.get(name, "") for name in ("ONEHALL_BASE_URL", "AMQP_URI", "ONEHALL_DEPARTMENTS_BROKER_URL"))
@@ -99,7 +99,7 @@ def _window(now: datetime) -> dict[str, datetime]:
 
 
 def _ending(kind: str, name: str, ends_at: datetime, now: datetime, step: str | None) -> Finding:
-    """Return a finding about something that ends soon, or has ended. `kind` is `client`, `agreement` or
+    """Return a finding about something that expires soon, or has expired. `kind` is `client`, `agreement` or
     `certificate`."""
     if ends_at > now:
         values = {"name": name, "left": ends_at - now, "ends_at": ends_at}

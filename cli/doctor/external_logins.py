@@ -1,4 +1,4 @@
-"""Finds what `onehall doctor` says about external logins, besides what the processes report."""
+"""Checks external logins for `onehall doctor`, besides what the processes report."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from services.identity.upstreams import store
 
 @dataclass(frozen=True, slots=True)
 class Logins:
-    """The external logins that exist, with the time at which each was added, and the doubts about their staff."""
+    """The external logins that exist, with the time at which each was added, and the warnings about their staff."""
 
     added_at: Mapping[str, datetime]
     doubts: list[role_mapping_store.Doubts]

@@ -1,4 +1,4 @@
-"""Finds weaknesses in the security of a running platform, for `onehall doctor --hardening`."""
+"""Security hardening checks of a running platform, for `onehall doctor --hardening`."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def find(network: bytes | None = None) -> list[Finding]:
     except Unfound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
     found += [*_about_settings(told), *_about_broker(told), *_about_roles(), *_about_ports()]
-    # a process of an earlier release does not judge its settings
+    # a process of an earlier release does not check its settings
     if silent := sorted({each.process for each in told if hardening_checks.ENTRY not in (each.said or {})}):
         found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
     if network is None and "KUBERNETES_SERVICE_HOST" in os.environ:
@@ -133,7 +133,7 @@ def _rights(service: str, others: list[str]) -> tuple[bool, list[str], list[str]
 
 
 def _about_ports() -> Iterator[Finding]:
-    """Yield a finding about the public address: it must not lead to the pages that processes have for operators."""
+    """Yield a finding about the public URL: it must not expose the processes' status and metrics endpoints."""
     if os.environ.get("ONEHALL_ENVIRONMENT") != "production":
         yield Finding(State.NOTE, "ports-skipped")
         return

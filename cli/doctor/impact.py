@@ -1,5 +1,5 @@
-"""Says what people notice when something fails: a process of the platform, or something that it needs, such as the mail
-server. Also says whether the failed thing is run by somebody else than the platform's operator.
+"""The impact of a failure: what people notice when a process of the platform fails, or a dependency such as the mail
+server. Also says whether a third party runs the failed dependency, and not the platform's operator.
 
 The functions return keys of texts in the catalogue of `cli.common.findings`.
 """
@@ -17,7 +17,7 @@ THEIRS = (
     dependency_health.upstream(""),
     dependency_health.office(""),
 )
-"""Prefixes of the names of things that are run by somebody else than the platform's operator, such as registers."""
+"""Prefixes of the names of dependencies that third parties run, such as registries."""
 
 
 def without_process(process: str) -> str:
@@ -31,7 +31,7 @@ def without_database(service: str, *, can_read: bool) -> str:
 
 
 def name_of(part: str) -> str:
-    """Return the name that operators read for something that the platform needs, such as "mail server"."""
+    """Return the name that operators read for a dependency, such as "mail server"."""
     provider = part.removeprefix(dependency_health.provider(""))
     key = f"part.{provider}"
     if findings.has_words(key):
@@ -52,8 +52,8 @@ def without_part(part: str) -> str:
 
 
 def fault_of(part: str, fault: str) -> str:
-    """Return the key of the text that says what is wrong with a part that the platform needs. For an external login
-    (upstream) or its office, the first word of `fault` selects a more exact text."""
+    """Return the key of the text that says what is wrong with a dependency. For an external login (upstream) or its
+    office, the first word of `error` selects a more exact text."""
     key = f"upstream-fault.{fault.partition(' ')[0]}"
     is_of_upstream = part.startswith((dependency_health.upstream(""), dependency_health.office("")))
     return key if is_of_upstream and findings.has_words(key) else "part-fails.says"

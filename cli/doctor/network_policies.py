@@ -1,4 +1,4 @@
-"""Finds for `onehall doctor --hardening` the network policies of Kubernetes that allow any address.
+"""Finds for `onehall doctor --hardening` the network policies of Kubernetes that allow any IP address.
 
 The operator's pod has neither `kubectl` nor an account at the cluster, so somebody has to hand the policies in.
 """
@@ -21,7 +21,7 @@ COMMAND = (
 )
 
 _PRIVATE = ip_network("10.0.0.0/8"), ip_network("fc00::/7")
-"""A rule for all addresses that leaves these out is meant for public ones, as that of webhooks is."""
+"""A rule for all IP addresses that leaves these out is meant for public ones, as that of webhooks is."""
 
 
 def judge(text: bytes) -> Finding:
@@ -45,7 +45,7 @@ def _objects(text: bytes) -> Iterator[Any]:
 
 
 def _is_open(spec: Any) -> bool:
-    """Whether a rule names no peer, which allows all, or names all addresses."""
+    """Whether a rule names no peer, which allows all, or names all IP addresses."""
     peers = [rule.get(side) for way, side in (("egress", "to"), ("ingress", "from")) for rule in spec.get(way) or ()]
     return any(not named or any(_is_any(peer["ipBlock"]) for peer in named if "ipBlock" in peer) for named in peers)
 

@@ -1,4 +1,5 @@
-"""Leaves out the findings of `onehall doctor` that only follow from another finding, so that one cause is one line."""
+"""Root cause filter: leaves out the findings of `onehall doctor` that only follow from another finding, so that one
+cause is one line."""
 
 from __future__ import annotations
 

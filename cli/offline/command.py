@@ -27,7 +27,7 @@ WAYS = (*ON_DEBIAN, COMPOSE)
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One thing to fetch. `ways` are the installation methods that need it, such as Compose."""
+    """One thing to fetch. `methods` are the installation methods that need it, such as Compose."""
 
     name: str
     ways: set[str]

@@ -103,9 +103,9 @@ def _copy_files(checkout: Path, target: Path, described: str) -> None:
 
 
 def _signatures(folder: Path, scanner: str) -> str:
-    """Fetch the newest virus signatures with the program that is in the scanner's image."""
+    """Fetch the newest virus signatures with `freshclam` from the scanner's image."""
     folder.mkdir()
-    folder.chmod(0o777)  # the program is another user in its container
+    folder.chmod(0o777)  # freshclam is another user in its container
     try:
         mounted = f"{folder}:/var/lib/clamav"
         run("docker", "run", "--rm", "--volume", mounted, "--entrypoint", "freshclam", scanner, "--stdout")

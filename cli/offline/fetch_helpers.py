@@ -1,4 +1,5 @@
-"""What the modules that fetch things share: for which machines the folder is, and how commands are run."""
+"""Helpers for the modules that fetch parts of the offline bundle: for which machines it is, and how commands are
+run."""
 
 from __future__ import annotations
 

@@ -35,7 +35,7 @@ def fetch(making: Making, version: str) -> str:
         _download(making, version, "".join(locked.values()), folder)
     except NotFetched:
         lacking = [name for name, said in _each(making, version, locked) if said]
-        # if not even one can be fetched, the way to them is the reason
+        # if not even one can be fetched, the cause is the connection to the package index
         if len(lacking) in (0, len(locked)):
             raise
         names = ", ".join(lacking)

@@ -1,7 +1,7 @@
-"""The command `onehall size`. It computes which machines a platform needs for a number of people.
+"""The command `onehall size`. Capacity planning: it computes which machines a platform needs for a number of people.
 
-The costs of each act were measured (`costs.yaml` beside this file says when and where). What people do is assumed, and
-each assumption can be changed.
+The costs of each action were measured (`costs.yaml` beside this file says when and where). What people do is assumed,
+and each assumption can be changed.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ LEAST = 2
 """How many replicas of a process the Kubernetes base has. One of them may fail."""
 
 ALONE = ("relay-", "webhooks-")
-"""How the names of processes begin of which only one replica works at a time. More than two would not help."""
+"""The name prefixes of processes of which only one replica is active at a time. More than two would not help."""
 
 OTHERS = ("database", "broker")
 PICTURE = 1.0
@@ -43,7 +43,7 @@ PROCESS_LIMIT, GATEWAY_LIMIT = 512, 1536
 larger ones."""
 
 PAGE_BYTES = 20_000
-"""How much a page sends. Browsers keep styles and scripts."""
+"""How much a page sends. Browsers cache styles and scripts."""
 
 SIGN_IN_LASTING, SESSION_DAYS = 0.4, 30
 """This share of the bytes of a sign-in stays: its events and messages. The rest are its sessions, tokens and security
@@ -79,8 +79,9 @@ class Use:
 
 @dataclass(frozen=True, slots=True)
 class Size:
-    """What a platform needs. `acts` are those of one second in the busiest hour. `memory` and `disk`, which is for one
-    year, are in gigabytes. `restore` has the hours until the databases and the files of that year are restored."""
+    """What a platform needs. `acts` are the actions of one second in the busiest hour. `memory` and `disk`, which is
+    for one year, are in gigabytes. `restore` has the hours until the databases and the files of that year are
+    restored."""
 
     acts: dict[str, float]
     cores: dict[str, float]
@@ -113,7 +114,7 @@ def compute(people: int, use: Use, costs: Mapping[str, Any]) -> Size:
     memory = {
         "processes": sum(costs["megabytes"][name] * count for name, count in replicas.items()) / 1000
         + PICTURE * replicas["gateway"],
-        # the cases of the last quarter are read again and again
+        # the cases of the last quarter are read often
         "database": max(2.0, 1 + done["filing"] * costs["stored"]["filing"] / 4 / GB),
         "broker": 1.0 if people < 1_000_000 else 4.0,
     }
@@ -174,7 +175,7 @@ def _replicas(name: str, cores: float) -> int:
 def size(people: int, filings: float, file: Path | None, as_json: bool) -> None:
     """Say which machines a platform for so many people needs.
 
-    The answer is for the busiest hour of the busiest day. docs/operate/install/planning.md says how it is computed.
+    The result is for the busiest hour of the busiest day. docs/operate/install/planning.md says how it is computed.
     """
     costs, use = _read(file) if file else read_shipped(COSTS), Use(filings=filings)
     found = compute(people, use, costs)

@@ -1,4 +1,5 @@
-"""Says which machines to order for a platform, from the needs of its parts that `cli.sizing.command` has computed."""
+"""Capacity planning: says which machines to order for a platform, from the needs of its parts that `cli.sizing.command`
+has computed."""
 
 from __future__ import annotations
 
@@ -27,10 +28,10 @@ class Machine(NamedTuple):
 
 
 SYSTEM = Part(1, 2, 50)
-"""What the operating system, the images and the programs that watch a machine need."""
+"""What the operating system, the images and the monitoring agents need."""
 
 STORE = Part(1, 2)
-"""What a program is assumed to need that only stores files, backups or logs."""
+"""What a server is assumed to need that only stores files, backups or logs."""
 
 BACKUPS = 2
 """The previous copy is kept until the next one is complete."""
@@ -39,7 +40,7 @@ LOG_MONTHS = 6
 """China's Cybersecurity Law demands this for network logs."""
 
 FREE = 0.1
-"""The share of a disk that has to stay free. With less, the alert `DiskFilling` comes."""
+"""The share of a disk that has to stay free. With less, the alert `DiskFilling` fires."""
 
 ON_EACH = ("PostgreSQL", "RabbitMQ", "ClamAV")
 """Parts for which each machine of a cluster needs room as a whole: they run on several machines with all data, or
@@ -52,7 +53,7 @@ def alone(parts: Mapping[str, Part]) -> Machine:
 
 
 def one_of_three(parts: Mapping[str, Part]) -> Machine:
-    """Return one of three equal machines. Two of them carry everything while the third one is away."""
+    """Return one of three equal machines. Two of them carry everything while the third one is down."""
     return _machine(parts, 2)
 
 

@@ -1,4 +1,5 @@
-"""Finds answers that cannot be true although the form accepts them: a typing error, or a placeholder text.
+"""Plausibility checks ("doubts"): find answers that cannot be true although the form accepts them: a typing error, or a
+placeholder text.
 
 Nothing is refused because of them. Some identity cards have a wrong birthday, and some names are unusual. So pages ask
 whoever has typed the answer, and officers read what is odd.
@@ -16,9 +17,9 @@ __all__ = ["Doubt", "find_doubts"]
 
 
 def find_doubts(item: Mapping[str, Any], answers: Mapping[str, Any]) -> list[Doubt]:
-    """Return what is odd about the answers to the form of a service item, in the order of the form.
+    """Return the plausibility warnings about the answers to the form of a service item, in the order of the form.
 
-    There is at most one doubt for each field. `answers` have the spelling that we store.
+    There is at most one warning for each field. `answers` have the spelling that we store.
     """
     found: dict[str, Doubt] = {}
     for doubt in _every(item, answers):

@@ -1,5 +1,5 @@
-"""Finds doubtful numbers: a telephone number that nobody can dial, the same number in two fields, and placeholders such
-as a row of zeros."""
+"""Finds implausible numbers: a telephone number that nobody can dial, the same number in two fields, and placeholders
+such as a row of zeros."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from contracts.typed_forms import asks_for_phone
 
 _OF_PERSONS: Final = frozenset(("citizen-id", "identity-document"))
 _LEAST: Final = 8
-"""The least length at which two equal numbers count as a mistake. Shorter ones may be equal by chance."""
+"""The minimum length at which two equal numbers count as a mistake. Shorter ones may be equal by chance."""
 _ONE_SIGN: Final = re.compile(r"([0-9])\1{5,}")
 _NO_SIGN: Final = re.compile("[^0-9A-Z]")
 
@@ -43,8 +43,8 @@ def _telephone(name: str, answer: object) -> Iterator[Doubt]:
 
 
 def _repeated(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iterator[Doubt]:
-    """Yield a doubt if the number of a thing, such as a bank account, equals an ID number or a telephone number in the
-    same form, or is only one repeated digit."""
+    """Yield a warning if the number of a thing, such as a bank account, equals an ID number or a telephone number in
+    the same form, or is only one repeated digit."""
     seen: dict[str, str] = {}
     things = []
     for name, field in properties.items():

@@ -1,4 +1,4 @@
-"""Compares what a form says about people: their identity numbers, birthdays, sexes and names.
+"""Plausibility checks that compare what a form says about people: their identity numbers, birthdays, sexes and names.
 
 A citizen identity number contains the day of birth, and its last digit but one is odd for men (GB 11643-1999).
 """
@@ -117,7 +117,7 @@ def _mixed_up(one: _Known, other: _Known) -> Iterator[Doubt]:
 
 
 def _contradicting(known: _Known, answers: Mapping[str, Any]) -> Iterator[Doubt]:
-    """Yield a doubt if a person's ID number does not fit their sex, and one if it does not fit their day of birth."""
+    """Yield a warning if a person's ID number does not fit their sex, and one if it does not fit their day of birth."""
     person = known.person
     said = person.is_always or answers.get(person.sex)
     if known.sex and said in (FEMALE, MALE) and said != known.sex:

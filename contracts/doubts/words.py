@@ -1,4 +1,5 @@
-"""Recognizes placeholder texts: signs without a letter, `同上`, a phone number where a name should be.
+"""Plausibility checks that recognize placeholder texts: signs without a letter, `同上`, a phone number where a name
+should be.
 
 Real names are short, long, foreign and rare. So a name is only odd if it has a digit or no letter of any script, or if
 it is a word that is never a name.
@@ -43,7 +44,7 @@ _HIDDEN: Final = re.compile("[*＊?？□�]")
 
 
 def find(form: Mapping[str, Any], answers: Mapping[str, Any], names: Collection[str]) -> Iterator[Doubt]:
-    """Yield a doubt for each answer that is only a placeholder. `names` are fields that ask for somebody's name."""
+    """Yield a warning for each answer that is only a placeholder. `names` are fields that ask for somebody's name."""
     for name, field in form["properties"].items():
         answer = answers.get(name)
         if isinstance(answer, str) and answer.strip() and _is_free(field):

@@ -46,7 +46,7 @@ class AccountClosed(AccountEvent):
 
 @dataclass(frozen=True, slots=True)
 class AccountsJoined(Event):
-    """Two accounts of one person were joined. `account` has taken over everything of `former`, which has ended.
+    """Two accounts of one person were merged. `account` has taken over everything of `former`, which has ended.
 
     Each of these events is a `subject` of its own.
     """
@@ -85,7 +85,7 @@ class SecurityChanged(AccountEvent):
 
 @dataclass(frozen=True, slots=True)
 class CodeIssued(Event):
-    """A one-time code has to be sent to a `mail` address or by `sms`.
+    """A one-time code (OTP) has to be sent to a `mail` address or by `sms`.
 
     `challenge` is the id by which `notify` asks for the code and the address. It reveals neither of them.
     """

@@ -10,7 +10,7 @@ ROUTED_BY: Final = ("department", "region", "kind", "item")
 (`contracts.filters`)."""
 
 Sealed = str
-"""The type of a field that only one service can read, because it is encrypted for it. It may be longer than others."""
+"""The type of an encrypted field, which only one service can decrypt. It may be longer than others."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,8 +29,8 @@ class Event:
     """Whether the event can be handled as soon as it arrives, without waiting for earlier ones. Either it depends on
     none, or its `sequence` was not counted."""
     is_private: ClassVar[bool] = False
-    """Whether the event is left out of the shared history of cases, because it is news for one person or for everybody.
-    Departments cannot subscribe to such events."""
+    """Whether the event is left out of the shared history of cases, because it is a notification for one person or for
+    everybody. Departments cannot subscribe to such events."""
 
     @property
     def subject(self) -> str:

@@ -105,7 +105,7 @@ class CaseSupplied(CaseEvent):
 
 
 class CaseNotAccepted(CaseEvent):
-    """The case was not accepted, and the citizen is told the reason."""
+    """The case was not accepted, and the citizen is notified of the reason."""
 
     type = "case.not-accepted"
 
@@ -115,7 +115,7 @@ class CaseSuspended(CaseEvent):
     """The time limits of the case are suspended, for a `reason` in law: `hearing`, `inspection`, `appraisal`, ...
 
     If the applicant has an appointment for it, `appointment` is its day. If the appointment is moved or called off
-    while the case is suspended, this event comes again. `called_off` is then the former day, and `appointment` is the
+    while the case is suspended, this event comes again. `called_off` is then the previous day, and `appointment` is the
     new day, or `-` if there is none.
     """
 
@@ -161,8 +161,9 @@ class CasePhotoRequested(CaseEvent):
 class CaseReopened(CaseEvent):
     """A review revoked the decision about the case. The case continues, and its time limits begin again.
 
-    If this has ended a valid approval, `revoked` is the kind of its result (a `paper` of the catalogue). `restored` is
-    the number of the case whose earlier certificate is valid again. Otherwise each is `-`.
+    If this has ended a valid approval, `revoked` is the kind of its result (a `paper`, that is a kind of document, of
+    the catalogue). `restored` is the number of the case whose earlier certificate is valid again. Otherwise each is
+    `-`.
     """
 
     type = "case.reopened"

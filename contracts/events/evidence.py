@@ -11,7 +11,8 @@ from contracts.events.cases import CaseEvent
 
 @dataclass(frozen=True, slots=True)
 class CaseEvidenceRequested(CaseEvent):
-    """With the applicant's consent, the department `giver` was asked for a `paper` that the case needs.
+    """With the applicant's consent, the department `giver` was asked for a kind of document (`paper`) that the case
+    needs.
 
     `document` is the document of the case for which it is used.
     """
@@ -120,7 +121,8 @@ class EvidenceAnswerRefused(EvidenceEvent):
     """An answer to a request for evidence was refused. The request is still open.
 
     This is only for answers that were sent as an event. `answer` is the id of that event. `reason` is the type of
-    problem that the API would give, and `faults` are its places: `/valid_until:future /fields/full_name:required`.
+    problem that the API would give, and `faults` are its validation errors, with JSON pointers: `/valid_until:future
+    /fields/full_name:required`.
     """
 
     type = "evidence.answer-refused"
@@ -135,8 +137,8 @@ class EvidenceAnswered(Event):
     """A department or organisation answers one request for evidence. It publishes this event itself.
 
     `department` is its own code, also if it is an organisation. The broker lets nobody publish under the code of
-    another. `sealed` is the body of `POST /api/v1/evidence/{id}/answer`, as a JWE (RFC 7516) to the `answer_key` of the
-    request.
+    another. `sealed` is the body of `POST /api/v1/evidence/{id}/answer`, encrypted as a JWE (RFC 7516) to the
+    `answer_key` of the request.
     """
 
     type = "evidence.answered"

@@ -98,9 +98,9 @@ class CaseTransferred(CaseEvent):
 
 
 class CaseTakenOver(CaseEvent):
-    """A department's former system had the case, and its work goes on here.
+    """A department's legacy system had the case, and its work goes on here.
 
-    This is the first event of the case, whatever happened before. It is private, because older programs of departments
+    This is the first event of the case, whatever happened before. It is private, because older clients of departments
     do not know it.
     """
 
@@ -112,7 +112,7 @@ class CaseTakenOver(CaseEvent):
 class CaseEntryUndone(CaseEvent):
     """An entry in the history of a case was a mistake at the counter, and no longer counts. `entry` is its sequence.
 
-    These events are private, because older programs of departments do not know them. A new request for the documents
+    These events are private, because older clients of departments do not know them. A new request for the documents
     tells departments that the case waits for its applicant again, and a second `case.delivered` that the result was
     handed over after all.
     """
@@ -138,7 +138,7 @@ class DocumentsUndone(CaseEntryUndone):
 class CaseDocumentMoved(CaseEvent):
     """A file of the case was handed in for the document `former`, and belongs to `document` now.
 
-    This event is private, because older programs of departments do not know it. They find the file where it is now.
+    This event is private, because older clients of departments do not know it. They find the file where it is now.
     """
 
     type = "work.document-moved"
@@ -200,7 +200,7 @@ class WorkCallWanted(WorkNotice):
 
 
 class OpinionWanted(WorkNotice):
-    """Somebody asks an officer or a department for an opinion on a case, and keeps the case."""
+    """Somebody asks an officer or a department for an opinion on a case (a consultation), and keeps the case."""
 
     type = "work.opinion-wanted"
 

@@ -11,8 +11,8 @@ from contracts.events.base import ItemEvent
 class ItemChanged(ItemEvent):
     """A newer version of a service item was published. `changes` names what differs from the version before.
 
-    The event's sequence is the item's version. Versions without a change that people are told of have no event. So the
-    sequence has gaps, and an event is handled without waiting for earlier ones.
+    The event's sequence is the item's version. Versions without a change that people are notified of have no event. So
+    the sequence has gaps, and an event is handled without waiting for earlier ones.
     """
 
     type = "item.changed"

@@ -1,4 +1,4 @@
-"""Events about the time limits of a case."""
+"""Events about the deadlines (time limits) of a case."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class CaseLapsed(CaseEvent):
 
 @dataclass(frozen=True, slots=True)
 class CaseLimitMoved(CaseEvent):
-    """Time limits of the case were counted again, for example because the calendar of working days has changed.
+    """Time limits of the case were recalculated, for example because the calendar of working days has changed.
 
     The promised limit now ends on `due_on`, and the applicant's last day is `until`. A limit that has not changed is
     `-`.
@@ -51,10 +51,10 @@ class CaseOverdue(CaseEvent):
 
 @dataclass(frozen=True, slots=True)
 class CaseEscalated(CaseEvent):
-    """The case has been overdue for so long that the next `level` is told: the people with this `role`.
+    """The case has been overdue for so long that the next `level` is notified: the people with this `role`.
 
-    Levels count from 1. If the role belongs to a department, only `handler` is told, the department that works on the
-    case (`-` in older events).
+    Levels count from 1. If the role belongs to a department, only `handler` is notified, the department that works on
+    the case (`-` in older events).
     """
 
     type = "case.escalated"

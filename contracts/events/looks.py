@@ -1,5 +1,5 @@
-"""Events by which the access log learns who has looked at citizens' data, and events about citizens' reports of such
-accesses."""
+"""Events for the access log (audit log): who has accessed citizens' data, and citizens' reports of such accesses. In
+names, a "look" is a data access."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from contracts.events.base import Event
 
 @dataclass(frozen=True, slots=True)
 class DataViewed(Event):
-    """Somebody other than the citizen looked at the citizen's data.
+    """Somebody other than the citizen accessed the citizen's data.
 
     Each of these events is a `subject` of its own, so that those about one citizen are handled without waiting for each
     other. `viewer` is the `sub` of an account or the id of a client. `role`, `what` and `purpose` are codes of
@@ -40,7 +40,7 @@ class DataViewed(Event):
 
 
 class OpinionViewed(DataViewed):
-    """Somebody other than the author looked at a rating, at the work that followed it, or at a message.
+    """Somebody other than the author accessed a rating, the work that followed it, or a message.
 
     This is the same event as `DataViewed` from another service. There is no event if the text is anonymous, because
     `account` would name the author.

@@ -84,7 +84,7 @@ class MessagePublicationRefused(MessageEvent):
 
 @dataclass(frozen=True, slots=True)
 class MessageEscalated(Event):
-    """The message has been overdue for so long that the next `level` is told: the people with this `role`.
+    """The message has been overdue for so long that the next `level` is notified: the people with this `role`.
 
     Levels count from 1.
     """

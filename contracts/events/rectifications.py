@@ -97,9 +97,9 @@ class RectificationClosed(RectificationEvent):
 
 @dataclass(frozen=True, slots=True)
 class RectificationEscalated(Event):
-    """The work after a bad rating is overdue, and the staff with this `role` are told.
+    """The work after a bad rating is overdue, and the staff with this `role` are notified.
 
-    The event names neither a case nor a person. If the role belongs to a department, only `handler` is told, the
+    The event names neither a case nor a person. If the role belongs to a department, only `handler` is notified, the
     department that has to act. `notice` is new for each level.
     """
 
@@ -125,7 +125,7 @@ class RectificationEscalated(Event):
 
 @dataclass(frozen=True, slots=True)
 class RaterEvent(Event):
-    """An event by which somebody, `account`, gets news about anonymous ratings.
+    """An event by which somebody, `account`, is notified about anonymous ratings.
 
     It does not say that this person has rated.
     """

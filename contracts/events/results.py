@@ -39,7 +39,8 @@ class ResultIssued(ItemEvent):
 
 @dataclass(frozen=True, slots=True)
 class CaseResultRevoked(CaseEvent):
-    """The result of the case, a `paper` of the catalogue, is no longer valid. `reason` says why: `error`, ...
+    """The result of the case, a kind of document (`paper`) of the catalogue, is no longer valid. `reason` says why:
+    `error`, ...
 
     `restored` is the number of the case whose earlier certificate is valid again, or `-`.
     """

@@ -1,8 +1,7 @@
-"""`python -m deploy.check.department_operations` writes `departments/api.py`, with which departments' programs call the
-API.
+"""`python -m deploy.check.department_operations` generates `departments/api.py`, the API client for departments.
 
-The written module has a method for each operation, and a type for each JSON object that is sent or received. Both are
-made from the API's description (`/api/openapi.json`).
+The generated module has a method for each operation, and a type for each JSON object that is sent or received. Both are
+made from the OpenAPI description (`/api/openapi.json`).
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ MODULE: Final = Path("departments", "api.py")
 COMMAND: Final = "python -m deploy.check.department_operations"
 
 SUBJECTS: Final = frozenset({"subscriptions", "webhooks"})
-"""Subjects (tags) of the API. Programs get a method for every operation on these subjects."""
+"""OpenAPI tags. The client gets a method for every operation with one of these tags."""
 
 OTHERS: Final = frozenset(
     {
@@ -59,8 +58,8 @@ The operations' own names are clear only within the module of the API where they
 """
 
 KEYED: Final = frozenset({"submit_case", "add_case_note"})
-"""Operations that get a key if their caller gives none, so that the call can be repeated. A platform of a former
-release knows no keys for other operations, and would do them twice."""
+"""Operations that get an idempotency key if their caller gives none, so that the request can be retried. A platform of
+an earlier release knows no keys for other operations, and would do them twice."""
 
 _HEAD: Final = f'''"""The API's operations for departments' programs, and the types of what is sent and answered.
 
@@ -97,7 +96,7 @@ _SIMPLE: Final = {"string": "str", "integer": "int", "number": "float", "boolean
 
 
 class Types:
-    """Collects the types that the written module needs. Each type comes after the types that it uses."""
+    """Collects the types that the generated module needs. Each type comes after the types that it uses."""
 
     def __init__(self, schemas: dict[str, Any]) -> None:
         self._schemas = schemas
@@ -214,7 +213,7 @@ class Method:
         return f"request({self._verb!r}, {', '.join(arguments)})"
 
     def _parameters(self, place: str) -> list[dict[str, Any]]:
-        """Return the operation's parameters in one place, such as `query`.
+        """Return the operation's parameters in one location, such as `query`.
 
         The cursor is left out, because the client gets the next pages by itself.
         """
@@ -222,7 +221,7 @@ class Method:
         return [each for each in found if each["in"] == place and each["name"] != "cursor"]
 
     def _fields(self) -> list[dict[str, Any]]:
-        """Return the fields of a form besides its file, and besides those that can also be sent in the address."""
+        """Return the fields of a form besides its file, and besides those that can also be sent in the URL."""
         fields = self._sent.get(_FORM, {}).get("schema", {}).get("properties", {})
         known = {"file", *(each["name"] for each in self._parameters("query"))}
         return [{"name": name, "schema": schema} for name, schema in fields.items() if name not in known]
@@ -245,7 +244,7 @@ def _argument(name: str) -> str:
 def module() -> str:
     app = FastAPI()
     app.state.addresses = ADDRESSES
-    # the API's description contains the platform's address, so there has to be one
+    # the API's description contains the platform's URL, so there has to be one
     app.state.settings = GatewaySettings.model_construct(base_url="https://hall.example")
     description = openapi.describe(app)
     types = Types(description["components"]["schemas"])

@@ -31,9 +31,8 @@ OUTSIDE: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """A connection that a network policy allows between `processes` and `place`. For a connection with the outside,
-    `place` is a text, and `leads_in` says that it comes from there. For an internal one, `place` is a set of process
-    names."""
+    """A connection that a network policy allows between `processes` and `peer`. For an external connection, `peer` is a
+    text, and `is_inbound` says that it comes from there. For an internal one, `peer` is a set of process names."""
 
     processes: frozenset[str]
     place: str | frozenset[str]

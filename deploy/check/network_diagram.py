@@ -1,4 +1,4 @@
-"""Draws the connections between OneHall and what is outside of it, as Mermaid text."""
+"""Draws the network diagram of the connections between OneHall and external systems, as Mermaid text."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def draw(ways: Iterable[Way]) -> str:
     """
     every = {process.name for process in processes()}
     drawn = [way for way in ways if isinstance(way.place, str) and not every <= way.processes]
-    # places that only one process needs stand at the end, so that no arrow passes behind a box
+    # peers that only one process needs stand at the end, so that no arrow passes behind a box
     drawn.sort(key=lambda way: len(way.processes) == 1)
     usual = [way for way in drawn if len(way.processes & every) > len(every) / 2]
     framed = frozenset.intersection(*(way.processes for way in usual))
@@ -35,7 +35,7 @@ def draw(ways: Iterable[Way]) -> str:
 
 
 def _boxes(drawn: list[Way], usual: list[Way]) -> list[frozenset[str]]:
-    """Group the processes that have the same connections, one group for each box. Boxes that connect to the same places
+    """Group the processes that have the same connections, one group for each box. Boxes that connect to the same peers
     are next to each other, so that few arrows cross."""
     same: defaultdict[tuple[int, ...], set[str]] = defaultdict(set)
     for name in sorted(frozenset[str]().union(*(way.processes for way in drawn))):

@@ -1,4 +1,4 @@
-"""Builds the Python package for departments' programs with setuptools.
+"""The build backend of the departments' client library. It builds the package with setuptools.
 
 Its modules are in folders of the repository above this one, and setuptools takes nothing from outside its own folder.
 So they are copied when a build begins. A source distribution contains them already.

@@ -1,7 +1,7 @@
 """The panels of the Grafana dashboard.
 
-The upper panels show what people notice, what waits, and which external parts do not answer. The lower panels help to
-find a cause.
+The upper panels show what people notice, what waits, and which external dependencies do not respond. The lower panels
+help to find a cause.
 """
 
 from __future__ import annotations

@@ -32,7 +32,7 @@ NO_VENV = "Python's venv is missing; install it: apt-get install python3-venv"
 
 @dataclass(frozen=True)
 class Made:
-    """A build that a Python module of this checkout runs with Node.js. Its output is in the folder `made`."""
+    """A build that a Python module of this checkout runs with Node.js. Its output is in the folder `output`."""
 
     name: str
     text: str

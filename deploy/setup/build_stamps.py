@@ -1,4 +1,5 @@
-"""Remembers from which files something was made, so that it is made again when they have changed."""
+"""Build stamps: they record a hash of the files from which something was built, so that it is rebuilt when they have
+changed."""
 
 from __future__ import annotations
 
@@ -10,10 +11,10 @@ from pathlib import Path
 
 @dataclass(frozen=True)
 class MadeFrom:
-    """The record of the files from which something was made, such as the virtual environment.
+    """The record of the files from which something was built, such as the virtual environment.
 
-    `note` is the file with the record. Each of the `sources` is a file or a folder. In a folder, only the files
-    directly in it count.
+    `file` holds the record. Each of the `sources` is a file or a folder. In a folder, only the files directly in it
+    count.
     """
 
     note: Path
@@ -23,7 +24,7 @@ class MadeFrom:
         return self.note.exists() and self.note.read_text() == self._state()
 
     def is_moved(self) -> bool:
-        """Return whether the record was made in another place, because the checkout was moved or copied since then."""
+        """Return whether the record was made in another folder, because the checkout was moved or copied since then."""
         return self.note.exists() and not self.note.read_text().startswith(f"{Path.cwd()} ")
 
     def save(self) -> None:

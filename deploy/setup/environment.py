@@ -42,7 +42,7 @@ def is_current() -> bool:
 def discard_moved() -> None:
     """Remove the virtual environment if the checkout was moved or copied.
 
-    An environment contains its own path, so it no longer works in another place.
+    An environment contains its own path, so it no longer works in another folder.
     """
     if MADE_FROM.is_moved():
         shutil.rmtree(FOLDER)

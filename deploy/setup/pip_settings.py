@@ -1,7 +1,7 @@
 """Passes pip's configuration on to uv, which reads neither pip's files nor `PIP_*`.
 
-All settings are passed as environment variables. The address of an index may contain a password, and everybody can see
-a command's arguments in the list of processes.
+All settings are passed as environment variables. The URL of an index may contain a password, and everybody can see a
+command's arguments in the list of processes.
 """
 
 from __future__ import annotations

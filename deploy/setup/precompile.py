@@ -1,5 +1,5 @@
-"""`python -m deploy.setup.precompile` imports every module that the platform's processes use, so that Python compiles
-it.
+"""`python -m deploy.setup.precompile` imports every module that the platform's processes use, so that Python
+precompiles it to bytecode.
 
 Otherwise each of the processes would compile the modules, because they all start at the same time. Most of the
 installed modules are never imported, so they are not compiled.

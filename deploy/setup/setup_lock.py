@@ -1,4 +1,4 @@
-"""Allows only one set-up of a checkout at a time.
+"""A file lock that allows only one set-up of a checkout at a time.
 
 The lock is on the checkout's folder itself. So it needs no file, and ends with the process that has it.
 """

@@ -1,4 +1,4 @@
-"""Runs the commands of the set-up, several at the same time.
+"""Runs the commands of the set-up, several in parallel.
 
 It prints a line when a command starts, and writes the command's output to a log of its own. No command is left running
 at the end.
@@ -23,7 +23,7 @@ BETWEEN_SIGNS = 20
 """After every period of this many seconds, the names of the running steps are printed."""
 
 PATIENCE = 2
-"""How many seconds a step may take to end after it was told to. After that, a line says that we wait for it."""
+"""How many seconds a step may take to end after SIGTERM. After that, a line says that we wait for it."""
 
 LAST_LINES = 5
 
@@ -55,7 +55,7 @@ class Steps:
     async def run(self, name: str, text: str, *command: str, more: Mapping[str, str] | None = None) -> None:
         """Run one step. Raise `StepFailed` if it fails.
 
-        `more` is added to the environment variables of its command.
+        `extra_environment` is added to the environment variables of its command.
         """
         self.any = True
         self.tell(text)

@@ -1,4 +1,5 @@
-"""The REST API, `/api/v1`. Each subject, such as cases or documents, has a module of its own."""
+"""The REST API, `/api/v1`. Each subject, such as cases or documents, has a package of its own. What they share, such as
+authentication, is directly in this folder."""
 
 from gateway.api.account import access_log, inbox, mandates
 from gateway.api.bulletins import bulletins

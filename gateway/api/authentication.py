@@ -1,4 +1,5 @@
-"""Identifies the callers of the API, and gives routes what they need from the application."""
+"""Authentication of the API's callers (OAuth bearer and DPoP tokens, scopes), and the FastAPI dependencies that give
+routes what they need from the application."""
 
 from __future__ import annotations
 
@@ -56,7 +57,7 @@ async def describe_schemes(
     __: Annotated[HTTPAuthorizationCredentials | None, Depends(bound)],
     ___: Annotated[str | None, Depends(oauth)],
 ) -> None:
-    """Makes the API's description list the ways to authenticate. This function does nothing else: FastAPI reads its
+    """Makes the OpenAPI document list the ways to authenticate. This function does nothing else: FastAPI reads its
     parameters, and `_actor_of` reads the header of a request."""
 
 
@@ -71,8 +72,8 @@ async def get_actor(request: Request, scopes: SecurityScopes, _: Annotated[None,
 
 
 async def get_subscriber(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
-    """Return the actor if they may manage a department's subscriptions: a program with the scope `events`, or an
-    officer with the scope `cases`. Raise `InsufficientScope` for anybody else."""
+    """Return the actor if they may manage a department's subscriptions: a client with the scope `events`, or an officer
+    with the scope `cases`. Raise `InsufficientScope` for anybody else."""
     actor = await _actor_of(request)
     if not (actor.has_scope("events") or (actor.has_role("officer") and actor.has_scope("cases"))):
         raise InsufficientScope("events")
@@ -80,7 +81,7 @@ async def get_subscriber(request: Request, _: Annotated[None, Depends(describe_s
 
 
 async def get_source(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
-    """Return the actor if they may answer requests for evidence: a department's program or officer, or the program of
+    """Return the actor if they may answer requests for evidence: a department's client or officer, or the client of
     another organisation, which has a scope of its own for this. Raise `InsufficientScope` for anybody else."""
     actor = await _actor_of(request)
     if not (actor.has_scope(ANSWER_SCOPE) or actor.has_scope("cases")):
@@ -129,7 +130,7 @@ CasesActor = Annotated[Actor, Security(get_actor, scopes=["cases"])]
 
 
 async def require_known_program(actor: CasesActor) -> Actor:
-    """Return the actor. Raise `ProgramNotKnown` if the call comes from a program that has registered itself."""
+    """Return the actor. Raise `ProgramNotKnown` if the request comes from a client that has registered itself."""
     if actor.is_of_stranger:
         raise ProgramNotKnown
     return actor

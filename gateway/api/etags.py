@@ -1,4 +1,4 @@
-"""Versions of cases and drafts in HTTP: `ETag` and `If-Match` (RFC 9110, sections 8.8.3 and 13.1.1)."""
+"""Optimistic locking for cases and drafts in HTTP: `ETag` and `If-Match` (RFC 9110, sections 8.8.3 and 13.1.1)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any, Final
 
 ANY: Final = "*"
 
-# a proxy that compresses an answer changes its tag: it makes the tag weak (nginx, most CDNs) or appends the coding to
+# a proxy that compresses a response changes its tag: it makes the tag weak (nginx, most CDNs) or appends the coding to
 # it (Apache, Jetty). The tag still names the version that was read.
 _TAG = re.compile(r'(?:W/)?"(0|[1-9][0-9]{0,8})(?:[-+;:]{1,2}(?:gzip|deflate|br|zstd))?"')
 

@@ -300,7 +300,8 @@ class Item(BaseModel):
 
 
 class DoneElsewhere(Contact):
-    """Something that people look for but cannot apply for here, and how to reach the office that does it."""
+    """A referral: something that people look for but cannot apply for here, and how to reach the office that does
+    it."""
 
     code: str
     name: LanguageText

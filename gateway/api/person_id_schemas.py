@@ -1,4 +1,4 @@
-"""How a program names a person: by an ID number, another identity document or a phone number."""
+"""How an API client names a person: by an ID number, another identity document or a phone number."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def number_of(id_number: str | None, document: IdentityDocument | None, whose: s
 
     Raise `InvalidInput` unless exactly one of the two arguments is given, or if such a document cannot have this
     number. The error names the field of the request. If that field has a prefix, as in `guardian_id_number`, pass the
-    prefix as `whose`. If the two are members of another object, `place` is its pointer.
+    prefix as `whose`. If the two are members of another object, `place` is its JSON pointer.
     """
     if document is None:
         if id_number is None:

@@ -1,4 +1,4 @@
-"""Checks the names of query parameters at the API. If a misspelt filter were ignored, the caller would get the whole
+"""Validates the names of query parameters at the API. If a misspelt filter were ignored, the caller would get the whole
 list."""
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ _ADDED: Final = frozenset(
     (
         # scripts add these to get past caches
         *("_", "_t", "_ts"),
-        # email programs, search engines and social networks add these to find out where a visitor comes from
+        # email clients, search engines and social networks add these to find out where a visitor comes from
         *("fbclid", "gclid", "gbraid", "wbraid", "dclid", "msclkid", "yclid", "twclid", "ttclid", "igshid"),
         *("mc_cid", "mc_eid", "mkt_tok", "_ga", "_gl", "_hsenc", "_hsmi", "spm", "scm", "bd_vid", "qhclickid"),
         # WeChat adds these to shared links
@@ -34,7 +34,7 @@ async def require_known(request: Request) -> None:
     """Raise an error if the query has a parameter that the operation does not know, repeats one that takes a single
     value, or is not in UTF-8.
 
-    Parameters that other programs add to addresses are ignored.
+    Parameters that other software adds to URLs are ignored.
     """
     given = request.query_params
     if not given:

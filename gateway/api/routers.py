@@ -1,4 +1,4 @@
-"""Makes the router of a part of the API."""
+"""Creates the FastAPI router of a part of the API."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Common parts of all schemas, and the errors that every operation may answer with.
+"""Common parts of all pydantic schemas, and the errors that every operation may respond with.
 
-The schemas themselves are in the modules beside this one, a module for each subject. OpenAPI publishes them.
+The schemas themselves are beside the routes of each subject. OpenAPI publishes them.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def require_storable(value: Any) -> Any:
     """Return the value from a JSON body unchanged, or raise an error if it cannot be stored.
 
     Text is refused if it contains U+0000 or half of a surrogate pair, which JSON allows but no database can store.
-    Values are refused if they are nested more deeply than the programs that process them can follow.
+    Values are refused if they are nested more deeply than the code that processes them can follow.
     """
     stack = [(value, 0)]
     while stack:
@@ -71,7 +71,7 @@ Day = Annotated[date, BeforeValidator(as_day)]
 Text = Annotated[str, AfterValidator(require_storable)]
 DAY_FORMAT: Final[JsonDict] = {"format": "date"}
 TIME_FORMAT: Final[JsonDict] = {"format": "date-time"}
-"""The format `date-time`, for the API's description of a text. People may also write the time in other ways, so the
+"""The format `date-time`, for the OpenAPI description of a text. People may also write the time in other ways, so the
 gateway does not check it. The service that reads the text does."""
 Form = Annotated[dict[str, Any], AfterValidator(require_storable)]
 Note = Annotated[Text, Field(max_length=MAX_NOTE)]
@@ -97,7 +97,7 @@ Cursor = Annotated[Text | None, Query(max_length=200, description="`next` of the
 ONE_OR_MORE = WithJsonSchema(
     {"anyOf": [{"type": "string", "maxLength": 64}, {"type": "array", "items": {"type": "string"}, "maxItems": 20}]}
 )
-"""The schema of a filter that may be repeated. It finds the cases that have any one of the values. Programs that send a
+"""The schema of a filter that may be repeated. It finds the cases that have any one of the values. Clients that send a
 single value may send it as a text instead of a list."""
 Either = Annotated[
     list[Annotated[Text, Field(max_length=64)]] | None,
@@ -106,12 +106,12 @@ Either = Annotated[
 ]
 AS_ID = WithJsonSchema({"type": "string", "format": "uuid"})
 Id = Annotated[str, AS_ID]
-"""An id in the path of a request. Its format is not checked: if nothing has this id, the answer is 404 anyway."""
+"""An id in the path of a request. Its format is not checked: if nothing has this id, the response is 404 anyway."""
 Ids = list[Annotated[Code, AS_ID]]
 Pictures = Annotated[Ids, Field(max_length=MAX_PICTURES)]
 Language = Literal["zh-Hans", "zh-Hant", "en"]
 LanguageText = TypeAliasType("LanguageText", dict[str, str])
-"""A text in several languages, by language. The type has a name in the API's description, so that generators of clients
+"""A text in several languages, by language. The type has a name in the OpenAPI document, so that generators of clients
 make one class for all members of this type."""
 
 
@@ -129,7 +129,7 @@ class Body(BaseModel):
     @model_validator(mode="before")
     @classmethod
     def _leave_out_null(cls, given: Any) -> Any:
-        """Treat null in an optional member as if the member was left out, because many programs write it so. Null is
+        """Treat null in an optional member as if the member was left out, because many clients write it so. Null is
         kept if the member is required, or if its default is null."""
         if not isinstance(given, dict) or None not in given.values():
             return given
@@ -183,4 +183,4 @@ PROBLEMS: dict[int | str, dict[str, Any]] = {
     500: {"description": "An error of the platform, which is in its log", "content": _PROBLEM},
     503: {"description": "The platform is busy: try again after `Retry-After`", "content": _PROBLEM},
 }
-"""The errors that every operation may answer with, for the API's description."""
+"""The errors that every operation may respond with, for the OpenAPI document."""

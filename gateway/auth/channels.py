@@ -1,6 +1,6 @@
-"""The places where pages are shown: each channel has its own path, cookie and client.
+"""The channels in which pages are shown: each has its own path prefix, session cookie and OAuth client.
 
-The pages of items and cases are the same at every place; this module says what differs.
+The pages of items and cases are the same in every channel; this module says what differs.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from gateway.auth.sessions import APP, CLERK, KIOSK, VISIT, WEB
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A place where pages are shown, such as the web, the app or a kiosk. The addresses of its pages about items and
-    cases begin with `base`. People who are not signed in are led to `start`.
+    """A channel in which pages are shown, such as the web, the app or a kiosk. The paths of its pages about items and
+    cases begin with `base`. People who are not signed in are redirected to `start`.
 
     `is_own_device` says that people use their own device there, and sign in by themselves.
     """

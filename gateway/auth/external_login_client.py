@@ -1,7 +1,8 @@
-"""Asks the process `logout-identity` about upstreams, the external identity providers with which people sign in here.
+"""RPC client for the process `logout-identity`, which talks to the external logins (upstreams): the identity providers
+with which people sign in here.
 
-The process is called over HTTP, as services are while the broker is away. The secret for these calls is derived from a
-key that both processes have. If no upstream is set up, no call is made and no connection is opened.
+The process is called over HTTP, as services are while the broker is down. The secret for these RPCs is derived from a
+key that both processes have. If no upstream is set up, no RPC is made and no connection is opened.
 """
 
 from __future__ import annotations
@@ -21,10 +22,10 @@ log = logging.getLogger(__name__)
 
 PROCESS = "logout-identity"
 SECONDS = 7.5
-"""How long we wait. The process ends each question after seven seconds."""
+"""How long we wait. The process times out each request after seven seconds."""
 
 MOST = 1_000
-"""How many questions may wait at the same time. Whoever asks about an upstream that hangs must not hold up others."""
+"""How many requests may be pending at the same time. Requests for an upstream that hangs must not hold up others."""
 
 AWAY = "away"
 
@@ -39,7 +40,7 @@ class Upstreams:
         return Direct({PROCESS: self._settings.upstreams_url.rstrip("/")}, secret, SECONDS, MOST)
 
     async def ask(self, method: str, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        """Call a method of `logout-identity`, and return its answer. If there is none, return an `outcome` that says
+        """Call a method of `logout-identity`, and return its response. If there is none, return an `outcome` that says
         why."""
         try:
             answer: dict[str, Any] = result_of(await self._direct.call(Call(PROCESS, method, args, kwargs)))
@@ -51,9 +52,9 @@ class Upstreams:
         return answer
 
     async def with_register(self, ask: Callable[[dict[str, Any]], Awaitable[dict[str, Any]]]) -> dict[str, Any]:
-        """Make a call of `identity` that may need the population register.
+        """Make an RPC to `identity` that may need the population register.
 
-        `ask` makes the call. If `identity` returns a question for the register, `logout-identity` gets the answer. Then
+        `ask` makes the RPC. If `identity` returns a question for the register, `logout-identity` gets the answer. Then
         `ask` is called again with the question and the answer, and returns the result.
         """
         first = await ask({})

@@ -1,6 +1,6 @@
-"""Cookies of the browser: what is in them, how they are set, and who is signed in.
+"""Sessions and cookies: what is in the cookies, how they are set, and who is signed in.
 
-`onehall_session` is the browser session at identity, shared by every client (sign in once). `onehall_web` is the
+`onehall_session` is the browser session at identity, shared by every client (single sign-on). `onehall_web` is the
 session of the web channel; its tokens stay at identity. `onehall_app`, `onehall_kiosk` and `onehall_hall` are the same
 for the app, the kiosk and a clerk. `onehall_visit` is a citizen's visit at the counter. `onehall_sign_in` proves for
 ten minutes that this browser itself has begun the sign-ins in its tabs. `onehall_kiosk_wait` holds the codes of a kiosk
@@ -39,14 +39,14 @@ from gateway.settings import GatewaySettings
 
 SESSION, WEB, SIGN_IN, LANGUAGE = "onehall_session", "onehall_web", "onehall_sign_in", "onehall_language"
 CHOSEN, CHOSEN_SECONDS = "onehall_chosen_language", 600
-"""The cookie with the language that somebody has chosen before signing in, and how many seconds it is kept. After the
+"""The cookie with the language that somebody has chosen before signing in, and its lifetime in seconds. After the
 sign-in, the choice is saved for this person. The time is short, so that it is not saved for the next visitor."""
 TEXT_SIZE, TEXT_SIZE_SECONDS = "onehall_text_size", 365 * 24 * 3600
 CHOSEN_TEXT_SIZE = "onehall_chosen_text_size"
 """The cookie with the text size that somebody has chosen before signing in. It is used like `CHOSEN`."""
 NEW_TEXT_SIZE = "onehall_new_text_size"
 """The cookie with a text size that was chosen within the last half minute. Pages use it for as long as a process of the
-gateway may still remember the choice before (`FRESH_SECONDS`)."""
+gateway may still have the previous choice cached (`FRESH_SECONDS`)."""
 KIOSK, KIOSK_WAIT, KIOSK_NAME = "onehall_kiosk", "onehall_kiosk_wait", "onehall_kiosk_name"
 KIOSK_CODE = "onehall_kiosk_code"
 CLERK, VISIT, APP = "onehall_hall", "onehall_visit", "onehall_app"
@@ -57,7 +57,7 @@ ACTING = "onehall_acting"
 """The cookie with the id of the mandate by which the visitor acts for somebody. The id is no secret, since nobody else
 can use it."""
 UNREAD = "onehall_unread"
-"""The cookie with the number of cases and messages that had unread news when a page last asked for it
+"""The cookie with the number of cases and messages that had unread updates when a page last asked for it
 (`gateway.web.unread_badge`)."""
 UPSTREAM_SESSION = "onehall_upstream"
 OF_A_SESSION = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, NEW_TEXT_SIZE)
@@ -66,16 +66,16 @@ since nobody signs in there by password."""
 OF_A_KIOSK = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE)
 """The cookies that are deleted when a session at a kiosk ends, so that the next person does not find them."""
 ACTED = "onehall_acted"
-"""The cookie with the time of the last press that has led to another page. It is deleted with this page
+"""The cookie with the time of the last form submission that has led to another page. It is deleted with this page
 (`gateway.web.double_submit_guard`)."""
 TOLD = "onehall_told"
-"""The cookie that names a session in which the person was already told that emails do not reach them."""
+"""The cookie that names a session in which the person was already notified that emails do not reach them."""
 PENDING, CEREMONY, CODE = "onehall_pending", "onehall_ceremony", "onehall_code"
 FRESH_SECONDS = 30
 SIGN_IN_SECONDS = 600
 DEVICE, DEVICE_SECONDS = "onehall_device", 400 * 24 * 3600
 PUSH, PUSH_SECONDS = "onehall_push", 400 * 24 * 3600
-"""The cookie with the id by which `identity` knows this browser for notifications, and how many seconds it is kept. It
+"""The cookie with the id by which `identity` knows this browser for push notifications, and its lifetime in seconds. It
 outlives the session, and a sign-out deletes it."""
 LANGUAGE_SECONDS = 365 * 24 * 3600
 _NONCE_BYTES = 12
@@ -123,11 +123,11 @@ def for_target(name: str, target: str) -> str:
 
 
 class Seal:
-    """Encrypts data that a browser keeps for us, for example in a cookie or a hidden field. So nobody can read or
-    change it.
+    """Authenticated encryption of data that a browser stores for us, for example in a cookie or a hidden field. So
+    nobody can read or change it.
 
-    If there is an `other_key`, what was encrypted with it can be decrypted, too. So pages that are open during a change
-    of the key stay valid.
+    If there is an `other_key`, what was encrypted with it can be decrypted, too. So pages that are open during a key
+    rotation stay valid.
     """
 
     def __init__(self, key: str, randomness: Any, purpose: str = "sign-in", other_key: str | None = None) -> None:
@@ -159,7 +159,7 @@ class Visitor:
     locale: str | None
     has_chosen_language: bool = True
     unreachable: str | None = None
-    """The visitor's email address, masked, if emails to it come back. Otherwise `None`."""
+    """The visitor's email address, masked, if emails to it bounce. Otherwise `None`."""
     age: int | None = None
     """The visitor's age in years, if their ID number is confirmed."""
     large_text: bool | None = None
@@ -183,8 +183,8 @@ class Visitor:
 
     @property
     def account(self) -> str:
-        """An id of the account for scripts, which reveals nothing about it. If several people use one device, the app
-        keeps apart by this id what each of them has typed."""
+        """An opaque id of the account for scripts, which reveals nothing about it. If several people use one device,
+        the app separates by this id what each of them has typed."""
         return hashlib.sha256(f"onehall.device.{self.actor.subject}".encode()).hexdigest()[:32]
 
 
@@ -202,11 +202,11 @@ class Acting:
 
 
 class WebSessions:
-    """Finds out who is signed in, by the secret in the browser's cookie. `identity` keeps the sessions, and is asked
+    """Finds out who is signed in, by the secret in the browser's cookie. `identity` stores the sessions, and is asked
     for each at most every half minute. It then also refreshes the access token.
 
     A session ends some time after its person last did something. `of_open_pages` is for requests that an open page
-    makes by itself: they do not prolong the session. It has its own cache, so that a click is never answered from it.
+    makes by itself: they do not prolong the session. It has its own cache, so that a click is never served from it.
     """
 
     def __init__(self, rpc: Rpc, tokens: Tokens, *, is_idle: bool = False) -> None:

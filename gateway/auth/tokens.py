@@ -1,9 +1,9 @@
-"""Checks access tokens against identity's public keys: JWT in the profile of RFC 9068, ES256 only.
+"""Verifies access tokens against identity's public keys (JWKS): JWT in the profile of RFC 9068, ES256 only.
 
-Two kinds of token also need a call of `identity`. A token that is bound to a key (RFC 9449) comes with a proof that may
-be used only once. `identity` knows which proofs were used, since all gateways ask it. The token of a client with
-pairwise subjects does not name the account, since the client can read the token. `identity` names the account, and is
-asked once for each token.
+Two kinds of token also need an RPC to `identity`. A token that is bound to a key (DPoP, RFC 9449) comes with a proof
+that may be used only once. `identity` knows which proofs were used, since all gateways ask it. The token of a client
+with pairwise subjects does not name the account, since the client can read the token. `identity` names the account, and
+is asked once for each token.
 """
 
 from __future__ import annotations
@@ -40,20 +40,20 @@ log = logging.getLogger(__name__)
 
 
 class TokenRefused(Exception):
-    """A request has no access token, or its token is not valid. The argument is the reason, which the answer shows as
+    """A request has no access token, or its token is not valid. The argument is the reason, which the response shows as
     `error_description`. Without an argument, there was no token."""
 
     @property
     def challenge(self) -> str:
-        # RFC 6750, section 3.1: without any credentials the answer names no error
+        # RFC 6750, section 3.1: without any credentials the response names no error
         if not self.args:
             return 'Bearer realm="onehall"'
         return f'Bearer realm="onehall", error="invalid_token", error_description="{self.args[0]}"'
 
 
 class ProofNeeded(TokenRefused):
-    """The proof of a key is missing or wrong, although the token is bound to that key (RFC 9449). Or there is a proof,
-    but the token is not bound to a key. The argument is the reason."""
+    """The DPoP proof is missing or wrong, although the token is bound to that key (RFC 9449). Or there is a proof, but
+    the token is not bound to a key. The argument is the reason."""
 
     @property
     def challenge(self) -> str:
@@ -71,7 +71,7 @@ class InsufficientScope(Exception):
 
 
 class ProgramNotKnown(Exception):
-    """The program has registered itself, and only programs that an operator has registered may do this."""
+    """The client has registered itself, and only clients that an operator has registered may do this."""
 
 
 class Keys:
@@ -100,7 +100,7 @@ class Keys:
             try:
                 answer = await self._rpc.call(identity.answer_protocol, "jwks", "GET", self._url, {}, "")
             except ServiceUnavailable:
-                # the known keys stay valid while identity is briefly away; without any key, no token can be checked
+                # the known keys stay valid while identity is briefly down; without any key, no token can be checked
                 if not self._keys:
                     raise
                 log.warning("`identity` does not answer, so tokens are still checked with its last known keys")
@@ -119,7 +119,7 @@ def _signing_keys(document: dict[str, Any]) -> dict[str, ECKey]:
 
 @dataclass(frozen=True, slots=True)
 class KnownToken:
-    """A token that was checked. `jkt` is the thumbprint of the key that the token is bound to, if any: each request
+    """A token that was verified. `jkt` is the thumbprint of the key that the token is bound to, if any: each request
     must prove that key."""
 
     actor: Actor
@@ -128,8 +128,8 @@ class KnownToken:
 
 
 class Tokens:
-    """Checks tokens. A valid token is remembered until it expires, since checking its signature costs more than the
-    call itself."""
+    """Verifies tokens. A valid token is cached until it expires, since checking its signature costs more than the call
+    itself."""
 
     def __init__(self, rpc: Calls, issuer: str, clock: Callable[[], float] = timestamp) -> None:
         self._rpc = rpc
@@ -242,8 +242,8 @@ class Tokens:
 
 
 def _checks(said: Any) -> tuple[str, ...]:
-    """Return the ways in which a clerk has checked who the person at the counter is, as the token names them. The
-    gateway decides nothing by this, and only passes it on. Ways that this release does not know are left out."""
+    """Return the methods by which a clerk has checked who the person at the counter is, as the token names them. The
+    gateway decides nothing by this, and only passes it on. Methods that this release does not know are left out."""
     return tuple(word for word in CHECKS if word in said) if isinstance(said, list) else ()
 
 

@@ -1,5 +1,5 @@
-"""Gives people the document of a result as a PDF. The PDF is made here from the data that `cases` has, unless the file
-store has one with the issuer's electronic seal. `cases` keeps its digest."""
+"""Downloads and printouts of a result's document as a PDF. The PDF is rendered here from the data that `cases` has,
+unless the file store has one with the issuer's electronic seal. `cases` stores its digest."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ _PDF: Final = "application/pdf"
 _RECEIPT: Final = Path(__file__).parent / "receipt.typ"
 _printer: Final = ThreadPoolExecutor(1, thread_name_prefix="documents")
 """The thread in which PDFs are made. There is only one, since the compiler makes one document at a time. Documents wait
-here, and not in the threads that files or calls of services need."""
+here, and not in the threads that files or RPCs need."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | N
 
 
 async def draw_up(rpc: Rpc, store: FileStore, printed: dict[str, Any], language: str, base_url: str) -> bytes:
-    """Return the PDF of a result in this language. `printed` is the answer of `cases.download_result`. Raise
+    """Return the PDF of a result in this language. `printed` is the response of `cases.download_result`. Raise
     `ActionNotAllowed` if its photo is damaged."""
     data = said(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
     return await asyncio.get_running_loop().run_in_executor(_printer, pdf.make, data)
@@ -168,8 +168,8 @@ async def give_out(
     *,
     purpose: str | None = None,
 ) -> Response:
-    """Return the answer with which a browser downloads the PDF of a result in this language. The download is recorded.
-    Raise the errors of `cases.download_result`, and `ActionNotAllowed` if the photo is damaged."""
+    """Return the response with which a browser downloads the PDF of a result in this language. The download is
+    recorded. Raise the errors of `cases.download_result`, and `ActionNotAllowed` if the photo is damaged."""
     if is_head():
         # a HEAD only checks the access: a download would count as handing over the result
         await rpc.by(actor).call(cases.get_result, number, purpose)
@@ -183,8 +183,8 @@ async def give_out(
 
 
 async def give_sealed(rpc: Rpc, store: FileStore, actor: Actor, number: str, *, purpose: str | None = None) -> Response:
-    """Return the answer with which somebody downloads the sealed document of a result, in the format in which the seal
-    service has returned it. Raise the errors of `cases.download_sealed_result`."""
+    """Return the response with which somebody downloads the sealed document of a result, in the format in which the
+    seal service has returned it. Raise the errors of `cases.download_sealed_result`."""
     if is_head():
         await rpc.by(actor).call(cases.get_result, number, purpose)
         return only_headers(headers=HEADERS)
@@ -198,12 +198,12 @@ async def give_sealed(rpc: Rpc, store: FileStore, actor: Actor, number: str, *, 
 async def _given(
     rpc: Rpc, actor: Actor, number: str, language: str, result: dict[str, Any], document: bytes, media_type: str
 ) -> Response:
-    """Record a download, and return the answer with the document. It is recorded only now, since making the document
+    """Record a download, and return the response with the document. It is recorded only now, since making the document
     may fail."""
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, result["result"])
     ending = media_type.rpartition("/")[2]
-    # old programs get the name that they have always got
+    # old clients get the name that they have always got
     saved = attachment(file_name(result, CATALOGUES[language], ending), f"{result['number']}-{language}.{ending}")
     headers = {"Content-Disposition": saved, "ETag": f'"{digest}"'}
     return Response(document, media_type=media_type, headers=HEADERS | headers)
@@ -213,7 +213,7 @@ def file_name(result: dict[str, Any], say: Catalogue, ending: str) -> str:
     """Return the file name for a result's document. It says what the document is, and whom it is about. In the
     catalogue, the first field of a result names this person."""
     if "name" not in result:
-        # during an upgrade, the former release of `cases` does not say it for sealed documents
+        # during an upgrade, the previous release of `cases` does not send it for sealed documents
         return f"{result['number']}.{ending}"
     about = [say.pick(result["item_name"])] if result["form"] == "decision" else []
     whom = [answer_in_words(field, say) for field in result["fields"][:1]]
@@ -221,6 +221,6 @@ def file_name(result: dict[str, Any], say: Catalogue, ending: str) -> str:
 
 
 def why_unmade(error: ActionNotAllowed) -> str:
-    """Return the name of the text that tells people why they cannot get the document of a result."""
+    """Return the message key of the text that tells people why they cannot get the document of a result."""
     texts = {DAMAGED_PHOTO: "result.damaged-photo", UNSEALED: "result.unsealed"}
     return next((text for reason, text in texts.items() if reason in error.args), "result.no-more")

@@ -1,4 +1,4 @@
-"""Makes the PDF of a document from its data. In the same release, the same data gives the same bytes.
+"""Renders the PDF of a document from its data, with Typst. In the same release, the same data gives the same bytes.
 
 PDF/A-2a (ISO 19005-2) for archives and PDF/UA-1 (ISO 14289-1) for screen readers; fonts are embedded.
 """
@@ -28,8 +28,8 @@ _DOTS: Final = 220
 """The resolution of pages that are drawn as pictures, in dots per inch. Small print is clear on paper, and a page has
 about a quarter of a megabyte."""
 _MOST_TRIES: Final = 8
-"""How often to try to make a document. After each failed try, one more character that no font has is replaced by its
-number. The limit is low, since a name has few such characters, and other documents have to wait."""
+"""How often to try to make a document. After each failed attempt, one more character that no font has is replaced by
+its number. The limit is low, since a name has few such characters, and other documents have to wait."""
 _COMMON: Final = re.compile("[\u3001-\u301b\u4e00-\u9fff\uff01-\uff5e]")
 _SELECTORS: Final = frozenset(map(chr, (*range(0xFE00, 0xFE10), *range(0xE0100, 0xE01F0))))
 """The variation selectors (Unicode, 23.4): invisible characters that choose one of several shapes for the character

@@ -17,7 +17,7 @@ _LONG_TITLE: Final = 24
 
 
 def said(printed: dict[str, Any], say: Catalogue, base_url: str, photo: str | None = None) -> dict[str, Any]:
-    """Return the texts and data that the template `document.typ` prints. `printed` is the answer of
+    """Return the texts and data that the template `document.typ` prints. `printed` is the response of
     `cases.download_result`, and `photo` is an SVG."""
     address = f"{base_url}/verify/{printed['code']}"
     title, department = say.pick(printed["name"]), _department(printed, say)
@@ -128,8 +128,7 @@ def in_words(fields: Iterable[dict[str, Any]], say: Catalogue) -> list[tuple[str
 
 
 def qr(address: str) -> str:
-    """Return the QR code of an address as an SVG. It has only a narrow margin, since the page has enough white around
-    it."""
+    """Return the QR code of a URL as an SVG. It has only a narrow margin, since the page has enough white around it."""
     drawn = io.BytesIO()
     segno.make(address, error="m", micro=False).save(drawn, kind="svg", xmldecl=False, svgns=True, border=1)
     return drawn.getvalue().decode()

@@ -1,4 +1,4 @@
-"""Writes a list of cases for spreadsheets (CSV, RFC 4180), page by page: the whole list is never in memory."""
+"""CSV export (RFC 4180) of a list of cases, streamed page by page: the whole list is never in memory."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ async def written(
     """Yield the list of cases as lines of a CSV file, from the cursor `begin` to the cursor `end`. Without `end`,
     continue to the end of the list.
 
-    If the call of a service fails, the download breaks off, so that nobody takes a part for the whole list.
+    If an RPC fails, the download is aborted, so that nobody takes a part for the whole list.
     """
     yield (BYTE_ORDER_MARK + lines([COLUMNS])).encode()
     async for rows in read(rpc, actor, asked, begin, end):

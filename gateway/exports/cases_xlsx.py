@@ -1,4 +1,4 @@
-"""Makes an Excel workbook of a list of cases, in the words that staff read on the pages."""
+"""Excel export (XLSX) of a list of cases, with the labels that staff read on the pages."""
 
 from __future__ import annotations
 

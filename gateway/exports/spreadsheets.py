@@ -1,4 +1,4 @@
-"""Writes rows for spreadsheets (CSV, RFC 4180)."""
+"""Writes CSV rows for spreadsheets (RFC 4180), and escapes formulas against CSV injection."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""Files that people upload: received as a stream, kept in an object store, checked, and given out again."""
+"""File uploads: received as a stream, stored in an object store, checked, and served for download."""

@@ -1,5 +1,5 @@
-"""Gives files out, to be saved or to be shown on a page. A video player can also ask for a range of the bytes (RFC
-9110, section 14)."""
+"""Serves files, as downloads or inline on a page. A video player can also send range requests (RFC 9110, section
+14)."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ from gateway.files.store import FileStore, in_thread, store_answers
 
 _ENDINGS = {MEDIA_TYPES[kind]: tuple(f".{ending}" for ending in endings) for kind, endings in EXTENSIONS.items()}
 SHOWN: Final = ("image/", "video/")
-"""The beginnings of the media types that a browser may show on the page. It saves files of other types."""
+"""The prefixes of the media types that a browser may show on the page. It saves files of other types."""
 
 
 async def show(store: FileStore, file: dict[str, Any], request: Request, headers: dict[str, str]) -> Response:
-    """Answer with a file that the browser shows, or with 304 if the browser already has it. `headers` are added to the
-    answer."""
+    """Respond with a file that the browser shows, or with 304 if the browser already has it. `headers` are added to the
+    response."""
     length = file["length"]
     said = headers_of(file) | {"Accept-Ranges": "bytes"} | headers
     if file["media_type"].startswith(SHOWN):
         said["Content-Disposition"] = said["Content-Disposition"].replace("attachment", "inline", 1)
-    # a copy that a browser has from before it was told to keep none is replaced, and not confirmed
+    # a copy that a browser has from before it was told to store none is replaced, and not confirmed
     if is_known(request, said["ETag"]) and said.get("Cache-Control") != "no-store":
         del said["Content-Length"]
         return Response(status_code=304, headers=said)
@@ -47,7 +47,7 @@ async def stream(
     store: FileStore, file: dict[str, Any], start: int, stop: int, status: int, headers: dict[str, str]
 ) -> Response:
     chunks = store.chunks(file["id"], [(name, length) for name, length in file["parts"]], start, stop)
-    # read the first piece before the headers are sent: if the store is away, the answer is an error and not a broken
+    # read the first piece before the headers are sent: if the store is down, the response is an error and not a broken
     # download
     with store_answers():
         first = await in_thread(next, chunks, b"")

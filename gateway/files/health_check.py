@@ -1,4 +1,5 @@
-"""Checks now and then whether the file store and the virus scanner are available, even if nobody uploads a file."""
+"""Periodic health checks of whether the file store and the virus scanner are available, even if nobody uploads a
+file."""
 
 from __future__ import annotations
 
@@ -13,7 +14,7 @@ EVERY_SECONDS = 60.0
 
 
 async def keep_looking(store: FileStore, scanner: Clamd | Nobody) -> None:
-    """Check the file store and the scanner again and again, until cancelled."""
+    """Check the file store and the scanner periodically, until cancelled."""
     dependency_health.expect(dependency_health.FILES, dependency_health.SCANNER)
     while True:
         if dependency_health.seconds_unused(dependency_health.SCANNER) >= EVERY_SECONDS:

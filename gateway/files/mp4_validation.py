@@ -1,4 +1,5 @@
-"""Checks whether browsers can play an MP4 video (ISO/IEC 14496-12), by its boxes. Nothing of the video is decoded.
+"""MP4 validation: checks whether browsers can play an MP4 video (ISO/IEC 14496-12), by its boxes. Nothing of the video
+is decoded.
 
 An MP4 file is a sequence of boxes, each with its length and its kind. They must fill the file to its last byte, so
 nothing can be hidden behind a video.

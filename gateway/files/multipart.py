@@ -1,4 +1,4 @@
-"""Reads a form with files (RFC 7578) while it arrives. Browsers without scripts send such forms.
+"""A streaming parser for multipart forms with files (RFC 7578). Browsers without scripts send such forms.
 
 The framework's own reader would first keep the files in memory or on the local disk. The fields that say where a file
 belongs come before the file, so they are known when its first byte arrives.

@@ -1,4 +1,4 @@
-"""Receives files that are published. Pictures are kept without the data that says who made them."""
+"""Receives uploads that are published. Pictures are stored without the metadata that says who made them."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ async def take_remade(files: Files, form: FileForm, begun: dict[str, Any], remak
     """Store and check the current file of a form. Return its type, length and so on, as the service that keeps the
     file's record needs them.
 
-    `begun` is the answer of the service that has created the record. `remake` is a function that returns a new picture
-    to keep in place of the one that was sent, or `None` to keep that one. Raise `InvalidInput` at `/file`. Nobody may
-    read an unchecked file, so no file is accepted while the scanner is away.
+    `begun` is the response of the service that has created the record. `remake` is a function that returns a new
+    picture to keep in place of the one that was sent, or `None` to keep that one. Raise `InvalidInput` at `/file`.
+    Nobody may read an unchecked file, so no file is accepted while the scanner is down.
     """
     try:
         return await _take_checked(files, form, begun, remake)

@@ -1,4 +1,4 @@
-"""Opens a bucket of an S3-compatible store. The client has short timeouts, because somebody waits for each answer."""
+"""Opens a bucket of an S3-compatible store. The client has short timeouts, because somebody waits for each response."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ _IN_TIME: Final = {
 """Options for any store. By default, a request that fails is sent again up to 25 times."""
 
 LONGEST: Final = 30.0
-"""How many seconds a request may take with its repetition. A server that has stopped to read is noticed by nothing
-else, because the time limits above begin when the request is sent."""
+"""How many seconds a request may take with its retry. A server that has stopped to read is noticed by nothing else,
+because the timeouts above begin when the request is sent."""
 
 _AMAZON = "https://s3.amazonaws.com"
 
@@ -37,7 +37,7 @@ def open_bucket(url: str, options: dict[str, Any]) -> tuple[S3FileSystem, str]:
 
 
 class _Bucket(S3FileSystem):  # type: ignore[misc]
-    # the client below `s3fs` repeats requests already
+    # the client below `s3fs` retries requests already
     retries = 1
 
     async def _call_s3(self, method: str, *options: Any, **more: Any) -> Any:
@@ -49,8 +49,8 @@ class _Bucket(S3FileSystem):  # type: ignore[misc]
 
 def _proxies_to(options: dict[str, Any]) -> dict[str, str]:
     """Return the proxy through which the store is reached, or none. The store may be inside or outside our network, so
-    the proxy depends on its address. The S3 client would use the environment's proxy for both, and it cannot use a
-    SOCKS proxy."""
+    the proxy depends on its URL. The S3 client would use the environment's proxy for both, and it cannot use a SOCKS
+    proxy."""
     url = options.get("endpoint_url") or options.get("client_kwargs", {}).get("endpoint_url") or _AMAZON
     proxy = proxy_for(url) or ""
     return {urlsplit(url).scheme: proxy} if proxy.startswith("http") else {}

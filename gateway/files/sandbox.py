@@ -1,8 +1,9 @@
-"""Takes from the current process, for good, everything that decoding a file does not need. It needs no privileges.
+"""The sandbox: takes from the current process, for good, everything that decoding a file does not need. It needs no
+privileges.
 
 Two features of Linux do this. seccomp allows only the system calls for computing, for reading files and for using the
-pipes that are open: there is no network, no writing, no other program and no access to other processes. Landlock
-limits which files can be read to code and fonts.
+pipes that are open: there is no network, no writing, no other program and no access to other processes. Landlock limits
+which files can be read to code and fonts.
 """
 
 from __future__ import annotations

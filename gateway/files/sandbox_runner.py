@@ -1,4 +1,4 @@
-"""Runs a function on an untrusted picture in a process of its own, with little memory and time, in a `sandbox`.
+"""Runs a function on an untrusted picture in a sandboxed subprocess, with limits on memory and time.
 
 A picture can be made to crash, exhaust or take over the code that decodes it. That affects only this process, which
 knows no secret and serves nobody else. The parent takes only the new file from it, and checks it like any other file.
@@ -33,8 +33,8 @@ from gateway.files.errors import FileRefused, NoHeicDecoder
 log = logging.getLogger(__name__)
 
 Task = Callable[..., bytes | None]
-"""A function that makes a new file from a picture. It must be defined at the top of a module, so that the separate
-process can import it.
+"""A function that makes a new file from a picture. It must be defined at the top of a module, so that the subprocess
+can import it.
 
 Its first argument is the file, the others are JSON values. It returns the new file, or `None` if the picture may stay
 as it is. It raises `FileRefused`, or the errors of a broken picture.
@@ -60,8 +60,7 @@ _POOL = ThreadPoolExecutor(1, thread_name_prefix="pictures")
 
 
 async def call(task: Task, open_file: Callable[[], IO[bytes]], *arguments: Any) -> bytes | None:
-    """Run the task in the separate process, with the file and the arguments, and return its result. Raise
-    `FileRefused`."""
+    """Run the task in the subprocess, with the file and the arguments, and return its result. Raise `FileRefused`."""
     return await asyncio.get_running_loop().run_in_executor(_POOL, _call, task, open_file, arguments)
 
 

@@ -1,4 +1,4 @@
-"""Everything that the API and the pages do with files. It is available as `app.state.files`."""
+"""The file service: everything that the API and the pages do with files. It is available as `app.state.files`."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ class Files:
         If the caller sends a file again with the same `key`, return the record of the one that has arrived.
         `is_from_page` is explained at `Checker.check`.
 
-        This makes two calls of `cases`. The first creates the file's record, and the second saves what has arrived and
+        This makes two RPCs to `cases`. The first creates the file's record, and the second saves what has arrived and
         the result of the check.
         """
         room = _announced(request)
@@ -80,7 +80,7 @@ class Files:
         with_key = {"idempotency_key": key} if key else {}
         begun = await self._rpc.by(actor).call(cases.begin_attachment, target, document, name, room, **with_key)
         if begun.get("is_there"):
-            # the whole request has to be read before the answer, because the caller is still sending it
+            # the whole request has to be read before the response, because the caller is still sending it
             sent = await _sha256_of(form)
             # a picture may have been made smaller, so nobody can compare it
             if begun["sha256"] not in (None, sent) and begun["media_type"] not in _PICTURES:
@@ -153,13 +153,13 @@ class Files:
         return Received(part, length, outcome)
 
     async def give_out(self, file: dict[str, Any]) -> Response:
-        """Answer with a file that the browser saves and does not show, since a stranger's file must never run as a page
-        of ours."""
+        """Respond with a file that the browser saves and does not show, since a stranger's file must never run as a
+        page of ours."""
         return await stream(self.store, file, 0, file["length"], 200, headers_of(file))
 
 
 def public(file: dict[str, Any]) -> dict[str, Any]:
-    """Return the record of a file for people and programs outside, without the members that only the gateway needs."""
+    """Return the record of a file for people and API clients, without the members that only the gateway needs."""
     return {name: value for name, value in file.items() if name not in _INTERNAL}
 
 
@@ -170,8 +170,8 @@ def sent_at_most(file: dict[str, Any]) -> int:
 
 
 def refusal(error: FileRefused, file: dict[str, Any] | None = None) -> InvalidInput:
-    """Return the error for a refused file. With its record, a file that is too large is told its document's limit.
-    Pictures have other limits, which the general text names."""
+    """Return the error for a refused file. With its record, the error for a file that is too large names its document's
+    limit. Pictures have other limits, which the general text names."""
     is_picture = file is not None and takes_pictures(file["types"]) and file["extension"] in ENDINGS_OF_PICTURES
     if error.fault == "too-large" and file is not None and not is_picture:
         return InvalidInput([{"pointer": "/file", "rule": "file.size", "value": file["most_bytes"] // 2**20}])

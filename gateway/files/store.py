@@ -41,7 +41,7 @@ _ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _PART = re.compile(r"[0-9]{12}-[0-9a-f]{16}")
 
 STORE_AWAY = (OSError, BotoCoreError)
-"""The errors of a store that is away, full, or not set up. With S3, an `OSError` is an answer of the server, and
+"""The errors of a store that is down, full, or not set up. With S3, an `OSError` is a response of the server, and
 `BotoCoreError` is everything else."""
 
 Parts = Sequence[tuple[str, int]]
@@ -51,7 +51,7 @@ _POOL = ThreadPoolExecutor(_THREADS, thread_name_prefix="files")
 
 
 class ObjectMissing(FileNotFoundError):
-    """The store answers and has other files, but not this object. Its argument is the id of the file."""
+    """The store responds and has other files, but not this object. Its argument is the id of the file."""
 
 
 async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
@@ -63,8 +63,8 @@ async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
 
 @contextmanager
 def store_answers() -> Iterator[None]:
-    """A context for code that uses the store. If the store is away or full, the request is answered with 503. If it has
-    lost an object, waiting does not help, and `FileMissing` is raised."""
+    """A context manager for code that uses the store. If the store is down or full, the request fails with 503. If it
+    has lost an object, waiting does not help, and `FileMissing` is raised."""
     missing = None
     try:
         with dependency_health.using(dependency_health.FILES, STORE_AWAY):
@@ -110,7 +110,7 @@ class FileStore:
             target.write(content)
 
     def discard(self, created: Any, file_id: str, part: str, *, is_away: bool) -> None:
-        """Give up an object that `create` has returned and that is not completely written. With `is_away`, the store
+        """Discard an object that `create` has returned and that is not completely written. With `is_away`, the store
         has just failed."""
         if not isinstance(created, AbstractBufferedFile):
             try:
@@ -190,7 +190,7 @@ class FileStore:
 
     def look(self) -> None:
         """Test the store. Raise one of the errors in `STORE_AWAY` if nothing can be written now. For a bucket, this
-        only tests whether it answers."""
+        only tests whether it responds."""
         if not self._is_local:
             self._system.exists(f"{self._root}/{uuid4()}")
             return
@@ -252,7 +252,7 @@ class _Joined(io.RawIOBase):
         return 0
 
     def _read(self, path: str, start: int, most: int) -> bytes:
-        """Read from one object. If the connection to the store ends in the middle of an answer, ask once more."""
+        """Read from one object. If the connection to the store ends in the middle of a response, retry once."""
         reader = self._reader(path)
         reader.seek(start)
         for _ in range(2):

@@ -1,5 +1,5 @@
-"""Temporary folders for child processes. They contain personal data, and a process that is killed cannot clean up, so
-the gateway owns them."""
+"""Temporary directories for child processes. They contain personal data, and a process that is killed cannot clean up,
+so the gateway owns them."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Finds out the real type of a file by its content. The extension must not contradict the content, and the type that a
-browser names is ignored."""
+"""File type detection: finds out the real type of a file by its content (magic bytes). The extension must not
+contradict the content, and the type that a browser names is ignored."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ from gateway.files.errors import FileRefused
 from gateway.files.pdf import validation
 
 MOST_PIXELS: Final = 64_000_000
-"""The most pixels of a picture that is kept as it is. Opening such a picture takes 256 MB of memory. A larger one is
+"""The most pixels of a picture that is stored as it is. Opening such a picture takes 256 MB of memory. A larger one is
 shrunk before any program opens it."""
 MOST_PIXELS_SENT: Final = 250_000_000
 """The most pixels of a picture that people may send. Phones take pictures of up to 200 million pixels."""
@@ -89,7 +89,8 @@ def inspect(
     """Return the media type and the SHA-256 of a file. Raise `FileRefused` unless it is of one of the `types` and has
     at most `most` bytes.
 
-    Return `None` for a picture that must be converted (`fitting`), because it has another format or is too large.
+    Return `None` for a picture that must be converted (`gateway.files.images.conversion`), because it has another
+    format or is too large.
 
     A file without an extension may have any of the types, since it gets the right extension when somebody downloads it.
 
@@ -124,7 +125,7 @@ def require_side(file: IO[bytes], least: int) -> None:
 
 
 def _remedy(kind: str, extension: str | None, types: Sequence[str]) -> str:
-    """Return the code of the fault for a file of a wrong type. The text for this code says what the sender can do."""
+    """Return the error code for a file of a wrong type. The text for this code says what the sender can do."""
     if extension in endings_taken(types):
         # the sender believes that it has the right type
         return "type"
@@ -185,13 +186,13 @@ def _kind_by_beginning(begins: bytes, types: Sequence[str]) -> str | None:
         return PDF
     if _OTHERS.match(begins):
         return _OTHER_PICTURE
-    # where no video is accepted, the answer need not say what is wrong with one
+    # where no video is accepted, the response need not say what is wrong with one
     return MP4 if MP4 in types and mp4_validation.begins(begins) else None
 
 
 def _holds(file: IO[bytes], wanted: bytes, begin: int = 0) -> bool:
     file.seek(begin)
-    # the wanted bytes may be split between two pieces
+    # the bytes to find may be split between two pieces
     before = b""
     while piece := file.read(_CHUNK):
         if wanted in before + piece:

@@ -1,4 +1,5 @@
-"""Checks and scans every file before anybody may read it: at once, or some seconds later if that check was interrupted.
+"""Validates every uploaded file, and scans it for viruses, before anybody may read it: at once, or some seconds later
+if that check was interrupted.
 
 The same loop removes files that nobody needs any more. `cases`, `notify` and `rating` keep lists of what has to be
 done.
@@ -87,13 +88,14 @@ class Checker:
         with self._store.open(file["id"], parts) as reader:
             most = file.get("most_bytes", MAX_BYTES)
             found = type_detection.inspect(reader, type_detection.ending_in(extension), file["types"], most)
-            # programs could always send smaller photos, and go on doing so
+            # API clients could always send smaller photos, and go on doing so
             if found and found["media_type"] in _PICTURES and file.get("is_printed") and file.get("is_from_page"):
                 type_detection.require_side(reader, SMALLEST)
             return found
 
     async def _require_content(self, file_id: str, parts: Parts) -> None:
-        """Raise `FileRefused` if the pages of a PDF are only a placeholder for its real content (see `covers`)."""
+        """Raise `FileRefused` if the pages of a PDF are only a placeholder for its real content (see
+        `gateway.files.pdf.validation.placeholder_detection`)."""
 
         def may_be_cover() -> bool:
             with self._store.open(file_id, parts) as reader:
@@ -129,8 +131,8 @@ class Checker:
             yield chunk
 
     def check_soon(self, file: dict[str, Any]) -> None:
-        """Start to check a file in the background. The request that has sent its last bytes is then answered without
-        waiting for the check."""
+        """Start to check a file in the background. The request that has sent its last bytes then gets its response
+        without waiting for the check."""
         task = asyncio.create_task(self._check_and_tell(file))
         self._under_way.add(task)
         task.add_done_callback(self._under_way.discard)
@@ -143,7 +145,7 @@ class Checker:
             except ServiceError:
                 pass
             except InternalError as error:
-                # during an upgrade, a service may be older than this process and not know the call
+                # during an upgrade, a service may be older than this process and not know the RPC
                 log.warning(
                     "interrupted checks of files are not continued, and unneeded files are not removed; "
                     "trying again: %s",
@@ -165,7 +167,7 @@ class Checker:
 
     async def _remove(self, take: Callable[[Any], list[str]], forget: Callable[[Any, list[str]], None]) -> None:
         """Remove files from the store. `take` and `forget` are methods of services: `take` returns the ids of the
-        files, and `forget` is told which of them were removed."""
+        files, and `forget` gets those of them that were removed."""
         gone = []
         for file_id in await self._rpc.by(SYSTEM).call(take):
             try:

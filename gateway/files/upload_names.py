@@ -1,4 +1,4 @@
-"""Reads the name of an uploaded file as its sender knows it. Browsers and other programs encode names in different
+"""Reads the name of an uploaded file as its sender knows it. Browsers and other clients encode names in different
 ways."""
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ def read_disposition(header: bytes) -> tuple[str, str | None]:
 
 
 def name_of(sent: str | None, document: str) -> str:
-    """Return the name under which an uploaded file is kept. This is the last part of the path that the browser sends,
+    """Return the name under which an uploaded file is stored. This is the last part of the path that the browser sends,
     on one line and without invisible characters.
 
     If that cannot be read, the file gets the name of its document, since a bad name is no reason to refuse a file.
@@ -48,8 +48,8 @@ def name_of(sent: str | None, document: str) -> str:
 
 
 def decode(written: bytes) -> str:
-    """Decode text that a browser or another program has sent. Most write UTF-8, but some systems in China write
-    GB18030. A byte that is neither becomes U+FFFD."""
+    """Decode text that a browser or another client has sent. Most write UTF-8, but some systems in China write GB18030.
+    A byte that is neither becomes U+FFFD."""
     for charset in ("utf-8", "gb18030"):
         try:
             return written.decode(charset)
@@ -91,7 +91,7 @@ def _extended(value: str) -> str | None:
 
 
 def _plain(value: str) -> str:
-    """Decode the value of the parameter `filename`. Some programs encode it, although it should be plain text: Java's
+    """Decode the value of the parameter `filename`. Some clients encode it, although it should be plain text: Java's
     mail library writes encoded words (RFC 2047), browsers write quotes with percent-encoding, and some scripts write
     everything so."""
     value = _WORDS.sub(_read_words, value)

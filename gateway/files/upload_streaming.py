@@ -1,4 +1,4 @@
-"""Writes a request's stream into the store piece by piece, so that even a large file needs little memory."""
+"""Streams an upload into the object store chunk by chunk, so that even a large file needs little memory."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Asks a virus scanner. `Clamd` speaks ClamAV's own protocol. For another scanner, write a class with `scan`."""
+"""The client for a virus scanner. `Clamd` speaks ClamAV's own protocol. For another scanner, write a class with
+`scan`."""
 
 from __future__ import annotations
 
@@ -24,7 +25,7 @@ log = logging.getLogger(__name__)
 
 
 class ScannerAway(Exception):
-    """The scanner does not answer, or has no result. Nobody may read the file until a later scan has succeeded."""
+    """The scanner does not respond, or has no result. Nobody may read the file until a later scan has succeeded."""
 
 
 class Scanner(Protocol):
@@ -68,7 +69,7 @@ class Clamd:
         return _verdict(answer)
 
     async def look(self) -> None:
-        """Test whether the scanner answers (PING in clamd(8)), and note the result for the platform's status."""
+        """Test whether the scanner responds (PING in clamd(8)), and record the result for the platform's status."""
         with suppress(*_AWAY), dependency_health.using(dependency_health.SCANNER, _AWAY):
             async with asyncio.timeout(CONNECT_SECONDS):
                 reader, writer = await self._connect()
@@ -90,7 +91,7 @@ class Clamd:
                 await writer.drain()
             except ConnectionError:
                 # if a file is over its limit, clamd says so and closes the connection while we still write, so read its
-                # answer anyway
+                # response anyway
                 pass
             return (await reader.readuntil(b"\0")).rstrip(b"\0").decode("utf-8", "replace")
         finally:

@@ -1,4 +1,5 @@
-"""Checks the content of ZIP containers (DOCX, OFD) without ever unpacking more than they announce.
+"""Protection against ZIP bombs: checks the content of ZIP containers (DOCX, OFD) without ever unpacking more than they
+announce.
 
 There are limits for the number of entries, for the unpacked size of one entry and of all together, and for the ratio to
 their packed size. Entries must not overlap (one compressed stream could serve as thousands of entries), have a wrong

@@ -1,4 +1,5 @@
-"""Finds the address that a request comes from. The limits for guessing secrets count by this address."""
+"""Finds the client's IP address, also behind trusted proxies (`X-Forwarded-For`). The rate limits against guessing
+secrets count by this IP address."""
 
 from __future__ import annotations
 
@@ -18,17 +19,16 @@ Network = IPv4Network | IPv6Network
 _MOST_HOPS = 20
 
 REQUESTS_COUNTED = 1_000
-"""Over how many requests a proxy is looked for that is not trusted."""
+"""The size of the window, in requests, in which an untrusted proxy is detected."""
 
 FEWEST_REQUESTS = 100
-"""After how many requests a proxy is named. Anybody can send a few with a forged header."""
+"""After how many requests a proxy is reported. Anybody can send a few with a forged header."""
 
 _PROBES = ("/healthz", "/readyz", "/metrics", "/statusz")
 
 
 class CallerAddress:
-    """Middleware that puts the caller's IP address into the context of the request. Every call of a service sends it
-    along."""
+    """Middleware that puts the client's IP address into the context of the request. Every RPC sends it along."""
 
     def __init__(self, app: ASGIApp, proxies: Sequence[Network]) -> None:
         self._app = app
@@ -48,7 +48,7 @@ class CallerAddress:
 
 
 def caller_address(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> str | None:
-    """Return the IP address of the client. If the request came through our own proxies, this is the last address in
+    """Return the IP address of the client. If the request came through our own proxies, this is the last IP address in
     `X-Forwarded-For` that is not one of them.
 
     The header is read from its end, as far as a trusted proxy wrote it. Earlier entries may be forged.
@@ -57,8 +57,8 @@ def caller_address(peer: str | None, forwarded: str, proxies: Sequence[Network])
 
 
 def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tuple[str | None, bool]:
-    """Return the same address as `caller_address`, and whether this address claims to have forwarded the request for
-    another one. Such a claim is not believed."""
+    """Return the same IP address as `client_ip`, and whether this host claims to have forwarded the request for another
+    one. Such a claim is not trusted."""
     hops = [part.strip() for part in forwarded.split(",")[-_MOST_HOPS:] if part.strip()]
     address = peer
     while address is not None and hops and _is_trusted(address, proxies):
@@ -71,8 +71,8 @@ def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tup
 
 
 class UnknownProxy:
-    """Finds out whether most requests come through a proxy that is missing in `ONEHALL_TRUSTED_PROXIES`. All visitors
-    then have the proxy's address, so one who guesses passwords locks out everybody."""
+    """Detects whether most requests come through a proxy that is missing in `ONEHALL_TRUSTED_PROXIES`. All visitors
+    then have the proxy's IP address, so one who guesses passwords locks out everybody."""
 
     def __init__(self) -> None:
         self._requests = 0
@@ -81,7 +81,7 @@ class UnknownProxy:
         self._since: datetime | None = None
 
     def note(self, forwarded_by: str | None) -> None:
-        """Count a request. If an untrusted address claims to have forwarded it, `forwarded_by` is this address."""
+        """Count a request. If an untrusted host claims to have forwarded it, `forwarded_by` is its IP address."""
         self._requests += 1
         if forwarded_by is not None:
             self._forwarded[forwarded_by] += 1

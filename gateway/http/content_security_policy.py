@@ -1,11 +1,11 @@
-"""The content security policy: a page loads only what is our own, and runs no third-party scripts."""
+"""The Content Security Policy (CSP): a page loads only our own resources, and runs no third-party scripts."""
 
 from __future__ import annotations
 
 import re
 from urllib.parse import urlsplit
 
-# Safari before 15.5 does not know `worker-src`, and checks the app's worker against `child-src`
+# Safari before 15.5 does not know `worker-src`, and checks the app's service worker against `child-src`
 _POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; media-src 'self'; font-src 'self'; "
     "connect-src 'self'; worker-src 'self'; child-src 'self'; frame-src 'none'; manifest-src 'self'; "
@@ -20,24 +20,24 @@ def content_security_policy(*form_targets: str) -> str:
 
 
 def policy_with_script(address: str) -> str:
-    """Return the content security policy for a page that also runs scripts of the site with this address."""
+    """Return the content security policy for a page that also runs scripts of the site at this URL."""
     return content_security_policy().replace("script-src 'self'", f"script-src 'self' {_source(address) or ''}")
 
 
 def policy_for_redirect(address: str | None) -> str:
-    """Return the content security policy for the sign-in and consent pages. `address` is the client's address to which
-    they redirect.
+    """Return the content security policy for the sign-in and consent pages. `url` is the client's URL to which they
+    redirect.
 
     The policy has to name it, because Chromium checks `form-action` also for the redirects that follow a post. Pass
-    only an address that `identity` has checked.
+    only a URL that `identity` has checked.
     """
     source = _source(address) if address else None
     return content_security_policy(source) if source else content_security_policy()
 
 
 def _source(address: str) -> str | None:
-    """Return the origin or the scheme of an address as a source for the policy. Return `None` if the address cannot be
-    used, for example because it could add something to the header."""
+    """Return the origin or the scheme of a URL as a source for the policy. Return `None` if the URL cannot be used, for
+    example because it could inject something into the header."""
     try:
         parts = urlsplit(address)
     except ValueError:

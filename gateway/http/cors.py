@@ -1,7 +1,7 @@
-"""Lets the pages of other sites call the API and the provider from the browser (Fetch standard, CORS protocol).
+"""CORS: lets the pages of other sites call the API and the OAuth provider from the browser (Fetch standard).
 
-They identify themselves with an access token. Cookies stay out: without `Access-Control-Allow-Credentials`, browsers
-give no answer to a page that has sent them.
+They identify themselves with an access token. Cookies stay out: without `Access-Control-Allow-Credentials`, browsers do
+not expose the response to a page that has sent them.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ OPEN: Final = (
     "/oauth/device_authorization",
     "/oauth/register",
 )
-"""The beginnings of addresses that pages of other sites may call. None of them looks at cookies."""
+"""The path prefixes that pages of other sites may call. None of them reads cookies."""
 
 _METHODS: Final = "GET, HEAD, POST, PUT, PATCH, DELETE"
 _HEADERS: Final = "Authorization, Content-Type, DPoP"
@@ -32,16 +32,14 @@ _READABLE: Final = (
     *("Allow", "Content-Disposition", "ETag", "Link", "Location", "Retry-After", "WWW-Authenticate", "X-Request-ID"),
     *("Tus-Resumable", "Tus-Version", "Upload-Expires", "Upload-Length", "Upload-Metadata", "Upload-Offset"),
 )
-"""The headers of our answers that a page may read, besides those that it always can. Older browsers do not know `*`
-here."""
+"""The response headers that a page may read, besides those that it always can. Older browsers do not know `*` here."""
 
 _ANYBODY: Final = {"Access-Control-Allow-Origin": "*"}
 _ANSWER: Final = _ANYBODY | {"Access-Control-Expose-Headers": ", ".join(_READABLE)}
 
 
 class OtherOrigins:
-    """Middleware that answers a browser's question whether a page may send a request (preflight), and lets the page
-    read the answer, errors included."""
+    """Middleware that responds to CORS preflight requests, and lets the page read the response, errors included."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
@@ -56,7 +54,7 @@ class OtherOrigins:
 
         async def send_readable(message: Message) -> None:
             if message["type"] == "http.response.start":
-                # also without an `Origin`, because a cache may give the same answer to a page later
+                # also without an `Origin`, because a cache may give the same response to a page later
                 MutableHeaders(scope=message).update(_ANSWER)
             await send(message)
 

@@ -1,7 +1,7 @@
-"""Answers HEAD requests of monitors, link checkers and mail scanners: like GET, but without the body.
+"""Handles HEAD requests of monitors, link checkers and mail scanners: like GET, but without the body.
 
 A HEAD never changes anything. Where a GET has an effect, such as the end of a sign-in or the download of a result, the
-HEAD is answered before that happens.
+response to the HEAD is sent before that happens.
 """
 
 from __future__ import annotations
@@ -24,36 +24,36 @@ metrics need them."""
 
 
 class WouldChange(Exception):
-    """Raised during a HEAD request before a call of a service that would change something."""
+    """Raised during a HEAD request before an RPC that would change something."""
 
 
 def is_head() -> bool:
-    """Return whether the current request is a HEAD that is answered like a GET."""
+    """Return whether the current request is a HEAD that is handled like a GET."""
     return _is_head.get()
 
 
 def require_harmless(method: str, arguments: tuple[object, ...]) -> None:
-    """Raise `WouldChange` if the request is a HEAD, and this call of a service does more than read."""
+    """Raise `WouldChange` if the request is a HEAD, and this RPC does more than read."""
     if is_head() and not is_read(method, arguments):
         raise WouldChange
 
 
 async def on_change(_: Request, __: Exception) -> Response:
-    """Answer a HEAD with 200, because the page exists. The headers of the GET are left out, since they are only known
-    after the change that it would make."""
+    """Respond to a HEAD with 200, because the page exists. The headers of the GET are left out, since they are only
+    known after the change that it would make."""
     return only_headers()
 
 
 def only_headers(**known: Any) -> Response:
-    """Return an answer to a HEAD, without a `Content-Length`: the content was never made, so its length is unknown."""
+    """Return a response to a HEAD, without a `Content-Length`: the content was never made, so its length is unknown."""
     response = Response(**known)
     del response.headers["content-length"]
     return response
 
 
 class HeadLikeGet:
-    """Middleware that answers a HEAD by running the GET and dropping its body. Some addresses have an answer of their
-    own for HEAD, such as those of resumable uploads, and keep it."""
+    """Middleware that handles a HEAD by running the GET and dropping its body. Routes that have their own handler for
+    HEAD, such as those of resumable uploads, keep it."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
@@ -73,7 +73,7 @@ class HeadLikeGet:
                     await send({**message, "headers": headers})
                     await send({"type": "http.response.body"})
                 elif message.get("more_body"):
-                    # stop the answer, since it may never end
+                    # cancel the response, since it may never end
                     answering.cancel()
 
             token = _is_head.set(True)

@@ -1,4 +1,4 @@
-"""Converters for the parameters, `{...}`, in the paths of routes. A converter defines which texts a parameter
+"""Starlette path converters for the parameters, `{...}`, in routes. A converter defines which strings a parameter
 accepts."""
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from contracts.typed import case_number
 
 
 class CodeConvertor(Convertor[str]):
-    """Accepts a code or a number as part of a path. For any other text, the gateway answers 404 without calling a
+    """Accepts a code or a number as part of a path. For any other text, the gateway responds with 404 without calling a
     service.
 
     A case number is also accepted as people type or copy it: in groups, in full-width digits, or from a link at the end

@@ -1,4 +1,4 @@
-"""Finds the function that answers an address."""
+"""URL routing: finds the handler for a path, with an index of the routes by prefix."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from starlette.routing import BaseRoute, Match, compile_path
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 _WORDS = 3
-"""How many words at the beginning of a path are used to find its routes. `/api/v1/cases` has as many."""
+"""How many segments at the beginning of a path are used to find its routes. `/api/v1/cases` has as many."""
 _OF_PROGRAMS = ("/api/", "/oauth/")
 _SLASHES = re.compile("//+")
 _PUNCTUATION = ".,;:!?)]>\"' 。，、；：！？）】》」』”’．"
-"""What is copied or typed with an address that stands in a sentence."""
+"""What is copied or typed with a URL that stands in a sentence."""
 
 
 class Addresses(BaseRoute):
     """A route that contains all others and finds the right one quickly. It compares a request only with the routes that
-    begin with the same words.
+    begin with the same path segments.
 
     FastAPI would compare each request with one route after the other. With as many routes as there are here, that took
     longer than everything else that the gateway does for a request.
@@ -37,7 +37,7 @@ class Addresses(BaseRoute):
             self._by_beginning[_beginning(route.path)].append((place, route))
 
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
-        """Find the route for a request. A program may add a slash to the address that it posts to, because many do not
+        """Find the route for a request. A client may add a slash to the path that it posts to, because many do not
         follow a redirect with their data. A GET is redirected (`spelled`)."""
         found, path = self._matches(scope), scope["path"]
         if found[0] is Match.NONE and scope["method"] != "GET" and path.endswith("/") and path.startswith(_OF_PROGRAMS):
@@ -58,15 +58,15 @@ class Addresses(BaseRoute):
         await scope["route"].handle(scope, receive, send)
 
     def methods_at(self, path: str) -> set[str]:
-        """Return the HTTP methods that the routes at this address accept."""
+        """Return the HTTP methods that the routes at this path accept."""
         return {method for route in self._at(path) or self._at(path.rstrip("/")) for method in route.methods or ()}
 
     def spelled(self, path: str) -> str | None:
-        """Return the right address of a page that somebody has typed in capitals, with a slash too many or too few, or
+        """Return the right path of a page that somebody has typed in capitals, with a slash too many or too few, or
         with the punctuation of a sentence. Return `None` if there is no such page.
 
-        Parameters, such as a code, stay as they were typed. The result begins with a word of ours, so it never leads to
-        another site.
+        Parameters, such as a code, stay as they were typed. The result begins with a segment of ours, so it never leads
+        to another site.
         """
         bare = path if path.startswith(_OF_PROGRAMS) else _SLASHES.sub("/", path).rstrip(f"{_PUNCTUATION}/")
         for typed in (path, path.rstrip("/"), f"{path}/", bare, f"{bare}/"):
@@ -80,15 +80,15 @@ class Addresses(BaseRoute):
         return [route for route in self._candidates(path) if route.path_regex.match(path)]
 
     def _candidates(self, path: str) -> list[APIRoute]:
-        """Return the routes that may fit a path, because they begin with the same words. They are in the order of their
-        declaration, and the first one that fits answers the request."""
+        """Return the routes that may match a path, because they begin with the same segments. They are in the order of
+        their declaration, and the first one that matches handles the request."""
         words = _words(path)
         near = [known for count in range(len(words) + 1) for known in self._by_beginning.get(words[:count], ())]
         return [route for _, route in sorted(near, key=lambda placed: placed[0])]
 
 
 class SingleSlashes:
-    """Middleware that merges repeated slashes in the addresses for programs. A client that joins a base URL and a path
+    """Middleware that merges repeated slashes in the paths for API clients. A client that joins a base URL and a path
     often sends two, and many do not follow a redirect with their data.
 
     It must come before all middleware that looks at the path.
@@ -132,6 +132,6 @@ def _words(path: str) -> tuple[str, ...]:
 
 
 def _beginning(path: str) -> tuple[str, ...]:
-    """Return the words of a route's path that come before its first parameter."""
+    """Return the segments of a route's path that come before its first parameter."""
     words = _words(path)
     return next((words[:place] for place, word in enumerate(words) if "{" in word), words)

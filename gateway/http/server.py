@@ -1,5 +1,5 @@
-"""The HTTP server's protocol. It limits what is kept in memory before the application reads the request, and answers
-requests that offer another protocol."""
+"""The HTTP protocol class for uvicorn. It limits what is buffered before the application reads the request, and handles
+requests that offer a protocol upgrade."""
 
 from __future__ import annotations
 
@@ -10,11 +10,12 @@ import httptools
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol, RequestResponseCycle
 
 MAX_BESIDE_BODY = 65_536
-"""The most bytes that a request may have besides its body: request line, headers, the framing of chunks, and trailers.
-`gateway.web.csrf.MAX_HEADERS` is lower, so that most requests are refused there, with an answer in words."""
+"""The maximum number of bytes that a request may have besides its body: request line, headers, the framing of chunks,
+and trailers. `gateway.web.csrf.MAX_HEADERS` is lower, so that most requests are refused there, with a translated error
+response."""
 
 ENDLESS = "onehall.endless"
-"""A key in the ASGI scope. It marks a request whose answer does not end until the client leaves."""
+"""A key in the ASGI scope. It marks a request whose response does not end until the client leaves."""
 
 _FRAME = 32
 """How many bytes are counted for the framing of each chunk: its length and two line breaks (RFC 9112, section 7.1)."""
@@ -55,15 +56,16 @@ class _Parser(httptools.HttpRequestParser):
                 if not self._protocol.is_offered_another:
                     raise
                 data = self._protocol.head_without_offer() + data[stopped.args[0] :]
-                # a parser that has read `Connection: close` reads no second request, so it starts anew
+                # a parser that has read `Connection: close` reads no second request, so it is reset
                 self.__init__(self._protocol)  # type: ignore[misc]
 
 
 class _Packet:
-    """Sends the head of an answer together with the beginning of its body.
+    """Sends the head of a response together with the beginning of its body.
 
-    uvicorn writes them one after the other. Each answer would be two packets, and would wake its reader twice. If the
-    body is not ready yet, as in a stream of news, the head goes alone in the loop's next turn.
+    uvicorn writes them one after the other. Each response would be two packets, and would wake its reader twice. If the
+    body is not ready yet, as in a stream of server-sent events, the head goes alone in the next iteration of the event
+    loop.
     """
 
     def __init__(self, transport: asyncio.Transport, loop: asyncio.AbstractEventLoop) -> None:
@@ -98,7 +100,7 @@ class BoundedProtocol(HttpToolsProtocol):
     url = b""
     _beside_body = 0
     _answering: RequestResponseCycle | None = None
-    """The request that is being answered. uvicorn keeps only the one that came last, which may wait behind it."""
+    """The request that is being handled. uvicorn keeps only the one that came last, which may wait behind it."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -121,7 +123,7 @@ class BoundedProtocol(HttpToolsProtocol):
             self._refuse()
 
     def send_400_response(self, msg: str) -> None:
-        # httptools takes an address of this length for a malformed one
+        # httptools takes a URL of this length for a malformed one
         if len(self.url) >= MAX_BESIDE_BODY:
             self._refuse()
         else:
@@ -159,8 +161,8 @@ class BoundedProtocol(HttpToolsProtocol):
         super().connection_lost(exc)
 
     def shutdown(self) -> None:
-        """Close the connection if its answer never ends by itself. Otherwise the server could not stop, since it waits
-        for all answers to end."""
+        """Close the connection if its response never ends by itself. Otherwise the server could not stop, since it
+        waits for all responses to end."""
         if self._answering is not None and self._answering.scope.get(ENDLESS):
             self.transport.close()
         else:

@@ -1,4 +1,4 @@
-"""Names a browser so that a person recognises it, such as `Firefox, Windows`.
+"""Parses the `User-Agent` header into a browser name that a person recognises, such as `Firefox, Windows`.
 
 The name is the brand and the system that the browser itself sends, so it proves nothing. It has no version, and its
 brands are the same in every language.

@@ -1,6 +1,5 @@
-"""Receives what the providers of text messages post: receipts, which say whether a message has arrived, and people's
-replies. No provider signs what it posts, so the address contains a secret. Phone numbers and texts in a receipt are not
-passed on: `notify` gets only ids and codes."""
+"""Inbound webhooks of SMS providers: delivery receipts, and people's replies. No provider signs what it posts, so the
+URL contains a secret. Phone numbers and texts in a receipt are not passed on: `notify` gets only ids and codes."""
 
 from __future__ import annotations
 
@@ -72,7 +71,7 @@ def _of_aliyun_abroad(result: dict[str, Any]) -> Receipt | None:
 
 def _receipt(delivery: object, reference: object, reason: str | None) -> Receipt | None:
     """Return the receipt in the format that `notify` takes. Return `None` for a receipt that names no message: another
-    program may have sent that message with the same account at the provider."""
+    application may have sent that message with the same account at the provider."""
     if not isinstance(reference, str) or not 0 < len(reference) <= _LONGEST:
         return None
     return {"delivery": _id(delivery), "reference": reference, "reason": reason}
@@ -108,8 +107,8 @@ def _reply_of_aliyun(said: dict[str, Any]) -> Reply | None:
 
 
 class Provider(NamedTuple):
-    """A provider of text messages. It has a function that reads the provider's receipts, one that reads the replies
-    that it passes on, and the answer that the provider expects from us."""
+    """An SMS provider: a function that parses its receipts, one that parses the replies that it passes on, and the
+    response body that it expects from us."""
 
     read: Callable[[dict[str, Any]], Receipt | None]
     read_reply: Callable[[dict[str, Any]], Reply | None]
@@ -133,8 +132,8 @@ async def take_sms_receipts(request: Request, provider: str, secret: str) -> Res
 
 @router.post("/sms/{provider}/{secret}/replies")
 async def take_sms_replies(request: Request, provider: str, secret: str) -> Response:
-    """Take people's replies to text messages from a provider. A digit rates the case of the last invitation. Other
-    texts have no effect, and are not kept.
+    """Receive people's replies to text messages from a provider. A digit rates the case of the last invitation. Other
+    texts have no effect, and are not stored.
 
     After an error, the provider posts all replies again. Replies that have already rated a case then change nothing.
     """

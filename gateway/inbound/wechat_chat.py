@@ -1,8 +1,8 @@
-"""Answers "where is my case?" in the chat of the city's WeChat official account.
+"""A chat bot that answers "where is my case?" in the chat of the city's WeChat official account.
 
 WeChat posts each message here and shows the answer in the same chat. Whoever sends the progress code of a case gets
-what the progress page shows. Nobody has to link an account, and the answer has no personal data. The account's
-server configuration names `/callbacks/wechat`, its token, and the plain text mode.
+what the progress page shows. Nobody has to link an account, and the answer has no personal data. The account's server
+configuration names `/callbacks/wechat`, its token, and the plain text mode.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ _OUTCOMES: Final = {
 }
 """The keys of our answers in the chat after somebody has sent a digit to rate a case."""
 _DIGITS = 10
-"""The most digits that a Unix time in WeChat's data may have. A longer number is ignored."""
+"""The maximum number of digits that a Unix time in WeChat's data may have. A longer number is ignored."""
 
 _PART = f"[{ALPHABET}]"
 _NUMBER = re.compile(r"(?<!\d)\d{15,18}(?!\d)")
@@ -53,7 +53,7 @@ _CODE = re.compile(
     rf"(?<![0-9a-z])(?:{_PART}{{5}}[ \-–—]?{_PART}{{5}}|{_PART}{{4}}(?:[ \-–—]?{_PART}{{4}}){{2}})(?![0-9a-z])",
     re.IGNORECASE,
 )
-"""Matches a progress code in a message. It has ten characters. A code of a former release has twelve, and people send
+"""Matches a progress code in a message. It has ten characters. A code of an earlier release has twelve, and people send
 the case number with it."""
 
 Said = Annotated[str, Query(max_length=200)]
@@ -63,8 +63,8 @@ Said = Annotated[str, Query(max_length=200)]
 async def confirm_address(
     request: Request, signature: Said = "", timestamp: Said = "", nonce: Said = "", echostr: Said = ""
 ) -> Response:
-    """Confirm to WeChat that this address belongs to the official account. WeChat asks this once, when the address is
-    entered in the account's configuration."""
+    """Confirm to WeChat that this URL belongs to the official account. WeChat asks this once, when the URL is entered
+    in the account's configuration."""
     _require_signed(request, signature, timestamp, nonce)
     return PlainTextResponse(echostr)
 
@@ -79,7 +79,7 @@ async def answer_message(request: Request, signature: Said = "", timestamp: Said
         await _settle(request, said)
     if said.get("MsgType") == "event" and said.get("Event") != "subscribe":
         return PlainTextResponse("success")
-    # all messages come from WeChat's servers, so attempts are counted for each user and not for each address
+    # all messages come from WeChat's servers, so the rate limit counts by user and not by IP address
     request_context.address.set(f"wechat {said.get('FromUserName', '')}"[:100])
     rpc, say = rpc_of(request), CATALOGUES[LANGUAGE]
     text = _link(request, said) or await _rate(rpc, say, said) or await _answer(rpc, say, said.get("Content", ""))
@@ -87,7 +87,7 @@ async def answer_message(request: Request, signature: Said = "", timestamp: Said
 
 
 async def _settle(request: Request, said: Mapping[str, str]) -> None:
-    """Tell `notify` whether WeChat has delivered one of its messages. WeChat reports the status `success` or, for
+    """Report to `notify` whether WeChat has delivered one of its messages. WeChat reports the status `success` or, for
     example, `failed:user block`."""
     status = said.get("Status", "")
     reason = None if status == "success" else re.sub("[^a-z]+", "-", status.lower()).strip("-")[:40] or "unknown"
@@ -131,7 +131,7 @@ def _require_signed(request: Request, signature: str, timestamp: str, nonce: str
 
 def _read(body: bytes) -> dict[str, str]:
     """Return the elements of the XML message that WeChat has posted. Messages with entities are refused: entities could
-    make the text grow without end, and WeChat sends none."""
+    make the text grow without end (XML bomb), and WeChat sends none."""
     if len(body) > MOST_BYTES or b"<!DOCTYPE" in body or b"<!ENTITY" in body:
         raise HTTPException(400)
     try:

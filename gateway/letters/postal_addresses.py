@@ -1,4 +1,4 @@
-"""The lines of an address on an envelope, in the order that the postal service of its country expects."""
+"""The lines of a postal address on an envelope, in the order that the postal service of its country expects."""
 
 from __future__ import annotations
 

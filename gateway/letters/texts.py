@@ -12,8 +12,8 @@ from gateway.letters.postal_addresses import lines_of
 
 
 def said(letters: Sequence[dict[str, Any]], say: Catalogue, today: date) -> dict[str, Any]:
-    """Return the texts and addresses that the template `letters.typ` prints. `letters` is the answer of
-    `notify.print_letter_batch`, and `say` has the officer's language."""
+    """Return the texts and addresses that the template `letters.typ` prints. `letters` is the response of
+    `notify.print_letter_batch`, and `translate` has the officer's language."""
     return {
         **script_of(say),
         "title": say("letters.file", day=say.day(today.isoformat())),

@@ -1,5 +1,5 @@
-"""Tells open pages of a case that it has changed, and nothing more.
+"""Live updates (server-sent events): notifies open pages of a case that it has changed, and nothing more.
 
-Some of these messages may be lost. So a page that connects again says what version it shows, and `cases` is asked for
+Some of these messages may be lost. So a page that reconnects reports what version it shows, and `cases` is asked for
 the newest one.
 """

@@ -38,7 +38,7 @@ class Channels(Protocol):
 
 async def keep_hearing(channels: Channels, listeners: Listeners) -> None:
     """Receive changes of cases from the broker whenever somebody has a case open, until this task is cancelled. If the
-    broker is away or does not allow it, people have to reload their pages themselves."""
+    broker is down or does not allow it, people have to reload their pages themselves."""
     pause = FIRST_PAUSE
     while True:
         await listeners.are_there.wait()

@@ -1,4 +1,4 @@
-"""The open pages in this process that wait for changes of a case."""
+"""The subscribers of live updates: the open pages in this process that wait for changes of a case."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Listener:
     """An open page that waits for changes of a case. `seen` says how many entries the case's history had when the page
     was made.
 
-    `is_for_another` is set for the page of somebody who acts for the applicant: it is not told about ratings.
+    `is_for_another` is set for the page of somebody who acts for the applicant: it is not notified about ratings.
     `is_in_doubt` says that messages may have been lost, so that `cases` has to be asked whether the case has changed.
     """
 

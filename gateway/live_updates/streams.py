@@ -17,7 +17,7 @@ that proxies do not close the connection."""
 
 BEAT: Final = b":\n\n"
 OVER: Final = b"event: over\ndata: over\n\n"
-"""The event that tells a page that its session has ended, so that it does not connect again."""
+"""The event that notifies a page that its session has ended, so that it does not reconnect."""
 
 
 async def news_for(

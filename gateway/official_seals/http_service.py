@@ -1,14 +1,14 @@
 """The adapter for seal services that have our own small HTTP interface.
 
-`POST <url>/v1/seals` with the header `Idempotency-Key` and `{"pdf": base64, "place": {...}, "data": {...}}`. The answer
-is one of these:
+`POST <url>/v1/seals` with the header `Idempotency-Key` and `{"pdf": base64, "place": {...}, "data": {...}}`. The
+response is one of these:
 
 - 200 with the sealed file, and its type in `Content-Type`;
 - 202 with `{"identifier": ...}`: the same request is sent again later, until the file is there;
 - 422 with `{"reason": ...}`: the service refuses.
 
-`POST <url>/v1/seals/<identifier>/withdrawal` with `{"reason": ...}` is answered with 204, or with 404 and `{"result":
-"not-found"}` for a seal that was never made. Until there was a 202, the identifier is the `Idempotency-Key`.
+`POST <url>/v1/seals/<identifier>/withdrawal` with `{"reason": ...}` returns 204, or 404 and `{"result": "not-found"}`
+for a seal that was never made. Until there was a 202, the identifier is the `Idempotency-Key`.
 """
 
 from __future__ import annotations
@@ -50,7 +50,7 @@ class HttpSealService:
     async def withdraw(self, identifier: str, reason: str) -> None:
         path = f"/v1/seals/{quote(identifier, safe='')}/withdrawal"
         status, _, body = await self._post(path, {"reason": reason}, {})
-        # a wrong address also gives 404, and that must not count as confirmed
+        # a wrong URL also gives 404, and that must not count as confirmed
         is_unknown = status == httpx2.codes.NOT_FOUND and _member(body, "result") == "not-found"
         if status not in (httpx2.codes.OK, httpx2.codes.NO_CONTENT) and not is_unknown:
             raise NoAnswer(f"status-{status}")
@@ -59,7 +59,7 @@ class HttpSealService:
         await self._http.aclose()
 
     async def _post(self, path: str, content: dict[str, Any], headers: dict[str, str]) -> tuple[int, str, bytes]:
-        """Send a request, and return the status, type and body of the answer. Raise `Refused` for 422."""
+        """Send a request, and return the status, type and body of the response. Raise `Refused` for 422."""
         body = bytearray()
         try:
             async with self._http.stream("POST", path, json=content, headers=headers) as response:
@@ -75,7 +75,7 @@ class HttpSealService:
 
 
 def connect(url: str, secret: str) -> HttpSealService:
-    """Return the adapter. Redirects are not followed, so documents only go to the address that the operator gave."""
+    """Return the adapter. Redirects are not followed, so documents only go to the URL that the operator gave."""
     verify = authorities_for(url)
     transport = AsyncProxied(lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy, verify=verify))
     headers = {"Accept-Encoding": "identity", "User-Agent": "OneHall-Seals/1"}

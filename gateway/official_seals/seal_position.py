@@ -1,4 +1,4 @@
-"""Finds where the seal belongs on a document: over the date and the issuer's name, as on paper."""
+"""Finds the position of the official seal on a document: over the date and the issuer's name, as on paper."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ _FIXED: Final = (200, 124, 313, 237)
 
 
 def place_of(pdf: bytes, date_line: str) -> Place:
-    """Return the place for the seal on the last page. `date_line` is the line of the document that has its date.
+    """Return the position for the seal on the last page. `date_line` is the line of the document that has its date.
 
-    The place is read from the PDF itself, since a retry sends the stored document, which a previous release may have
+    The position is read from the PDF itself, since a retry sends the stored document, which a previous release may have
     made.
     """
     with closing(pypdfium2.PdfDocument(pdf)) as document:

@@ -17,7 +17,7 @@ PDF: Final = "application/pdf"
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """The place of a seal: a page, counted from 1, and a box in points, counted from the lower left of the page."""
+    """The position of a seal: a page, counted from 1, and a box in points, counted from the lower left of the page."""
 
     page: int
     left: int
@@ -44,7 +44,8 @@ class Document:
 
 @dataclass(frozen=True, slots=True)
 class Sealed:
-    """The answer of a seal service. Without a `file` it needs more time, and is asked again with the same document."""
+    """The response of a seal service. Without a `file` it needs more time, and is asked again with the same
+    document."""
 
     identifier: str | None = None
     file: bytes | None = field(default=None, repr=False)
@@ -57,7 +58,8 @@ class Refused(Exception):
 
 
 class NoAnswer(Exception):
-    """The service gave no usable answer, but may do so later. The argument is a word for the log, such as `timeout`."""
+    """The service gave no usable response, but may do so later. The argument is a word for the log, such as
+    `timeout`."""
 
 
 class SealService(Protocol):
@@ -65,10 +67,10 @@ class SealService(Protocol):
         """Ask for the sealed document. Raise `Refused` or `NoAnswer`."""
 
     async def withdraw(self, identifier: str, reason: str) -> None:
-        """Tell the service that a sealed document is no longer valid, and return when it has confirmed that.
+        """Notify the service that a sealed document is no longer valid, and return when it has confirmed that.
 
-        If the service has never answered `seal`, `identifier` is the document's `id`. If the service does not know this
-        id, the withdrawal counts as confirmed. Raise `Refused` or `NoAnswer`.
+        If the service has never responded to `seal`, `identifier` is the document's `id`. If the service does not know
+        this id, the withdrawal counts as confirmed. Raise `Refused` or `NoAnswer`.
         """
 
     async def close(self) -> None: ...

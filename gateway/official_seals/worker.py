@@ -1,4 +1,5 @@
-"""Asks the seal service for the seals that are due, and keeps the sealed documents in the file store.
+"""The worker that requests the official seals that are due from the seal service, and stores the sealed documents in
+the file store.
 
 `cases` has the list of due seals. If this process dies, the next attempt sends the same document again. For this, the
 document is stored until it is sealed, because a later release would make a different PDF of the same result.
@@ -32,7 +33,7 @@ AT_ONCE: Final = 4
 EVERY_SECONDS: Final = 5.0
 PLAN_SECONDS: Final = 3_600.0
 ANSWER_SECONDS: Final = 30.0
-"""How long the seal service may take to answer."""
+"""How long the seal service may take to respond."""
 
 UNEXPECTED: Final = "unexpected"
 
@@ -47,13 +48,13 @@ class Sealer:
         self._planned_at = float("-inf")
 
     async def keep_working(self) -> None:
-        """Do what is due, and look for more whenever something is done and every few seconds, until this task is
+        """Do what is due, and poll for more whenever something is done and every few seconds, until this task is
         cancelled."""
         while True:
             try:
                 await self.begin_due()
             except (ServiceError, InternalError) as error:
-                # during an upgrade, `cases` may be older than this process and not know the call
+                # during an upgrade, `cases` may be older than this process and not know the RPC
                 log.warning("it is not known which results need a seal; trying again: %s", type(error).__name__)
                 await asyncio.sleep(scaled(EVERY_SECONDS))
             if self._under_way:
@@ -80,7 +81,7 @@ class Sealer:
             await asyncio.wait(self._under_way)
 
     async def _work(self, task: dict[str, Any]) -> None:
-        """Do one task of `cases.take_due_seals`. If `cases` or the file store is away, the task comes again after some
+        """Do one task of `cases.take_due_seals`. If `cases` or the file store is down, the task comes again after some
         minutes."""
         try:
             try:

@@ -1,2 +1,2 @@
-"""The pages. Each subject has a module, and all pages work without scripts. `routes` lists them with their
-addresses."""
+"""The server-rendered pages, grouped by subject. All pages work without scripts. `routes` lists their routers with
+their paths."""

@@ -1,5 +1,5 @@
-"""The list of all pages with their addresses. Some pages, such as those of items and cases, are the same at every place
-(`gateway.auth.channels`). Their addresses begin with the path of the place."""
+"""The routers of all pages with their path prefixes. Some pages, such as those of items and cases, are the same in
+every channel (`gateway.auth.channels`). Their paths begin with the channel's prefix."""
 
 from fastapi import APIRouter
 
@@ -102,7 +102,7 @@ from gateway.pages.results import case_result, certificates, verify
 from gateway.web import download_fallback
 
 ROUTERS: list[tuple[APIRouter, str]] = []
-"""The routers of all pages. Each has the path that is put before the addresses of its routes."""
+"""The routers of all pages, each with the path prefix of its routes."""
 
 OF_CASES = (detail, case_actions, corrections, move_or_delete_file)
 FILING = (begin, quick_filing, task_list, autosave, questions, documents, review)

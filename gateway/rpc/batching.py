@@ -1,6 +1,6 @@
-"""Makes one call for many callers.
+"""Request batching: makes one RPC for many callers.
 
-While a call is under way, new callers wait for the next one, which then serves all of them. So an idle gateway never
+While a call is in flight, new callers wait for the next one, which then serves all of them. So an idle gateway never
 waits, and a busy one makes fewer calls.
 """
 
@@ -17,8 +17,8 @@ from contracts.errors import ServiceUnavailable
 
 MOST = 100
 LONGEST_WAIT = 0.1
-"""How many seconds new callers wait for the answer to the present call. After that, the next call begins even if the
-present one has no answer yet."""
+"""How many seconds new callers wait for the reply to the current call. After that, the next call begins even if the
+current one has no reply yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +30,7 @@ class _Asking:
 
 class Together:
     """Combines the calls of many callers into one. `ask` is the function that makes the call: it takes a list of
-    callers, and returns an answer for each."""
+    callers, and returns a result for each."""
 
     def __init__(self, ask: Callable[[Sequence[Actor]], Awaitable[Sequence[Any]]]) -> None:
         self._ask = ask

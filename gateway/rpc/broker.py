@@ -1,14 +1,14 @@
-"""Nameko's RPC protocol for asyncio.
+"""Nameko's RPC protocol over AMQP, for asyncio.
 
-A call is a message to the topic exchange `nameko-rpc` with the routing key `service.method`. Its answer arrives in a
+A call is a message to the topic exchange `nameko-rpc` with the routing key `service.method`. Its reply arrives in a
 queue of this process. `mandatory`, together with publisher confirms, reports an unknown service at once.
 
 Calls use classic queues. A quorum queue would write each call to the disks of several nodes, although a call is useless
 as soon as its caller has stopped waiting. The disadvantage is that a classic queue is lost with its node, and must then
 be created again on another one.
 
-Calls and answers go through aiormq, on which aio-pika is built. aio-pika would copy each message into an object of its
-own, and start one more task for each answer.
+Calls and replies go through aiormq, on which aio-pika is built. aio-pika would copy each message into an object of its
+own, and start one more task for each reply.
 """
 
 from __future__ import annotations
@@ -37,13 +37,13 @@ HEARTBEAT = 5
 CONNECT_SECONDS = 5.0
 BEGIN_SECONDS = 20.0
 """How many seconds the gateway may take to connect to the broker and declare all queues. A broker that is just starting
-may accept the login and then stop answering."""
+may accept the login and then stop responding."""
 LOST_SECONDS = 2.0
 """How many seconds declaring a queue may take. RabbitMQ 4 finds a queue at once, unless it was on a node that is lost:
 then it looks for a minute."""
 SILENCE_SECONDS = 1.0
-"""If calls wait for answers, and the broker has accepted nothing for this time, the gateway tries whether it still
-does. The answers may be stuck."""
+"""If calls wait for replies, and the broker has accepted nothing for this time, the gateway probes whether it still
+does. The replies may be stuck."""
 FIRST_PAUSE, LONGEST_PAUSE = 0.2, 3.0
 
 # aiormq raises RuntimeError for a connection that closes while it is used; TimeoutError is an OSError
@@ -75,7 +75,7 @@ class Broker:
         return self._channel is not None
 
     async def accepts_messages(self) -> bool:
-        """Whether the broker accepts messages now. Ask this before a call that cannot be repeated: if it were stuck at
+        """Whether the broker accepts messages now. Ask this before a call that is not idempotent: if it were stuck at
         the broker, nobody would know whether it is carried out."""
         trials = self._trials
         if trials is None or not self.is_connected:
@@ -128,7 +128,7 @@ class Broker:
             await trials.require_acceptance()
 
     async def _watch(self, trials: Trials) -> None:
-        """Return when the connection is lost. If an alarm begins, give the connection up, because calls may be stuck in
+        """Return when the connection is lost. If an alarm begins, drop the connection, because calls may be stuck in
         it: when the alarm ends, the broker would carry them out, although their callers have stopped waiting."""
         while not await self._is_lost_within(LOOK_SECONDS):
             silence = asyncio.get_running_loop().time() - trials.accepted_at
@@ -159,7 +159,7 @@ class Broker:
         """Send a call to a service, and return the body of its reply.
 
         Raise `ConnectionLost` if the connection breaks, or `ServiceUnavailable` for a service that is unknown or does
-        not answer. Use this method only while `is_connected` is true.
+        not reply. Use this method only while `is_connected` is true.
         """
         answer: asyncio.Future[dict[str, Any]] = asyncio.get_running_loop().create_future()
         self._waiting[call.id] = answer
@@ -191,7 +191,7 @@ class Broker:
                         wait=False,
                     )
                 finally:
-                    # here, because `_give_up` cannot end a limit that is over
+                    # here, because `_give_up` cannot end a timeout that is over
                     self._publishing.discard(limit)
         except _FAILURES as error:
             self._give_up()
@@ -233,7 +233,7 @@ class Broker:
         connection = self._connection
 
         def on_closed(*_: object) -> None:
-            # a former connection may report late that it was closed, which does not affect the present one
+            # a previous connection may report late that it was closed, which does not affect the present one
             if self._connection is connection:
                 self._give_up()
 

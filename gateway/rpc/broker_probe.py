@@ -1,4 +1,4 @@
-"""Finds out whether the broker accepts messages.
+"""Probes whether the broker accepts messages.
 
 While the broker has a memory or disk alarm, everybody can connect to it, but it reads no messages. It reports the alarm
 on a connection only after a message was sent on it, and this message is then stuck. So this message must not be a call.
@@ -14,7 +14,7 @@ from aio_pika.abc import AbstractChannel, AbstractConnection, AbstractExchange, 
 
 CONFIRM_SECONDS = 4.0
 """How many seconds the broker may take to accept a message. If it needs longer, it is frozen, and the gateway treats it
-as gone."""
+as down."""
 
 LOOK_SECONDS = 0.25
 """How many seconds may pass until an alarm is noticed that blocks messages on their way."""
@@ -62,14 +62,14 @@ class Trials:
 
     async def require_acceptance(self) -> None:
         """Return if the broker accepts messages now. Otherwise raise `Blocked`, or `TimeoutError` if it does not
-        answer."""
+        respond."""
         if self._now() - self.accepted_at < SURE_SECONDS:
             return
         if self._trial is None or self._trial.done():
             self._trial = asyncio.create_task(self._try())
             # nobody may be waiting any more when it fails
             self._trial.add_done_callback(lambda trial: trial.cancelled() or trial.exception())
-        # several callers wait for the same trial, and one of them may give up
+        # several callers wait for the same probe, and one of them may stop waiting
         await asyncio.shield(self._trial)
 
     async def _try(self) -> None:
@@ -82,7 +82,7 @@ class Trials:
                     if await self.is_blocked():
                         raise Blocked
             if sending.cancelled():
-                # the connection has closed meanwhile. A cancellation would end the request that waits for this trial
+                # the connection has closed meanwhile. A cancellation would end the request that waits for this probe
                 raise ConnectionResetError
             sending.result()
         finally:

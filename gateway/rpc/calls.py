@@ -1,4 +1,4 @@
-"""Calls of the services' methods, and the errors with which they can end."""
+"""RPC calls of the services' methods, and the errors with which they can end."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Method = Callable[Concatenate[Any, P], Result]
 
 
 class InternalError(Exception):
-    """A service has failed because of a fault of its own. No caller may see the text of the error, so it is only for
+    """A service has failed because of an error of its own. No caller may see the text of the error, so it is only for
     the log."""
 
 
@@ -93,7 +93,7 @@ def fields_of(actor: Actor) -> dict[str, Any]:
 
 def result_of(reply: dict[str, Any]) -> Any:
     """Return the result in a service's reply. If the reply has an error instead, raise it as an exception. A reply also
-    has the service's current time, which is passed to `clock`. Replies of former releases lack it."""
+    has the service's current time, which is passed to `clock`. Replies of previous releases lack it."""
     if "now" in reply:
         clock.hear(datetime.fromtimestamp(reply["now"], UTC))
     error = reply.get("error")

@@ -1,4 +1,4 @@
-"""The object by which the rest of the gateway calls services."""
+"""The RPC client, by which the rest of the gateway calls services."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class Transport(Protocol):
 
 class Rpc(Calls):
     """Calls services over the broker. It uses HTTP if there is no connection to the broker, or if the connection was
-    lost during a call that may be repeated."""
+    lost during an idempotent call."""
 
     def __init__(self, broker: Broker, direct: Direct) -> None:
         super().__init__(self.send)
@@ -78,7 +78,7 @@ class Rpc(Calls):
 
     async def open_channel(self) -> AbstractChannel:
         """Open a channel at the broker for something other than calls. Raise `ConnectionLost` while the broker is
-        away."""
+        down."""
         return await self._broker.open_channel()
 
     async def can_reach_services(self) -> bool:
@@ -106,6 +106,6 @@ class Rpc(Calls):
 
 
 def rpc_of(request: Request) -> Rpc:
-    """Return the object by which this gateway calls services."""
+    """Return the RPC client by which this gateway calls services."""
     rpc: Rpc = request.app.state.rpc
     return rpc

@@ -1,4 +1,5 @@
-"""Calls services by HTTP requests that go directly to them. The gateway does this while the broker is away."""
+"""The fallback for RPCs: HTTP requests that go directly to the services. The gateway uses it while the broker is
+down."""
 
 from __future__ import annotations
 

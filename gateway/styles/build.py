@@ -1,6 +1,5 @@
-"""`python -m gateway.styles.build` compiles the pages' styles into `gateway/static/build/`, and adds scripts and
-drawings from other projects.
-"""
+"""`python -m gateway.styles.build` compiles the pages' styles into `gateway/static/build/`, and adds scripts and icons
+and illustrations from other projects."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Bulletins in the reader's language, as structured data for search engines, and as an Atom feed."""
+"""Bulletins in the reader's language, as structured data (schema.org) for search engines, and as an Atom feed."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def language_of(texts: dict[str, Any], say: Catalogue) -> str:
 
 def structured(bulletin: dict[str, Any], say: Catalogue, base_url: str) -> dict[str, Any]:
     """Return the description of a bulletin for search engines, in the vocabulary of schema.org. The bulletin's files
-    must have absolute addresses."""
+    must have absolute URLs."""
     language = language_of(bulletin["texts"], say)
     department = {"@type": "GovernmentOrganization", "name": say.word("department", bulletin["department"])}
     services = [

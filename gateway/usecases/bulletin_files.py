@@ -29,8 +29,8 @@ async def take(rpc: Rpc, files: Files, form: FileForm, actor: Actor, bulletin: s
 
 
 def with_addresses(bulletin: dict[str, Any], below: str) -> dict[str, Any]:
-    """Return the bulletin, with two more members for each of its files: `url`, which begins with `below`, and `type`,
-    such as `PDF`."""
+    """Return the bulletin, with two more keys for each of its files: `url`, which begins with `below`, and `type`, such
+    as `PDF`."""
     files = [
         file | {"url": f"{below}/{bulletin['id']}/files/{file['id']}", "type": _TYPE_OF[file["media_type"]]}
         for file in bulletin["files"]

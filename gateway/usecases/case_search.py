@@ -16,8 +16,8 @@ async def find(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
     """Find the cases of the person with this ID or phone number. Return `{"items", "is_whole"}`; `is_whole` says
     whether these are all of them.
 
-    If nobody has the number, the calls and the answer are the same as for a person without cases. So the caller cannot
-    find out who has an account.
+    If nobody has the number, the RPCs and the response are the same as for a person without cases. So the caller cannot
+    find out who has an account (account enumeration).
     """
     applicants = await rpc.by(actor).call(identity.find_applicants, number)
     found: dict[str, Any] = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody())

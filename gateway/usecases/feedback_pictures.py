@@ -18,7 +18,7 @@ from gateway.rpc_methods import rating
 async def take(rpc: Rpc, files: Files, form: FileForm, actor: Actor | None) -> str:
     """Save the current picture of a form, and return its id. Raise `InvalidInput` at `/file`.
 
-    The file's name and everything that a camera has written into the file are dropped.
+    The file's name and all camera metadata are dropped.
     """
     begun = await rpc.by(actor).call(rating.begin_picture)
     received = await take_remade(files, form, begun, only_pixels)
@@ -27,8 +27,8 @@ async def take(rpc: Rpc, files: Files, form: FileForm, actor: Actor | None) -> s
 
 
 async def embedded(store: FileStore, picture: dict[str, Any]) -> str:
-    """Return a picture as a `data:` address, so that it is part of the page. This is for readers who have a code and
-    are not signed in, since they could not load the picture from its own address."""
+    """Return a picture as a `data:` URL, so that it is part of the page. This is for readers who have a code and are
+    not signed in, since they could not load the picture from its own URL."""
 
     def read() -> bytes:
         return b"".join(store.chunks(picture["id"], [(name, length) for name, length in picture["parts"]]))

@@ -14,7 +14,7 @@ from gateway.rpc_methods import cases, identity
 
 
 def new_key() -> str:
-    """Return an idempotency key for a request without one, so that the gateway can repeat its own call if the broker
+    """Return an idempotency key for a request without one, so that the gateway can retry its own RPC if the broker
     fails. The key is not a UUID, because `cases` would look for a draft with that id."""
     return f"own-{uuid.uuid4().hex}"
 
@@ -27,7 +27,7 @@ async def id_number_of(rpc: Rpc, actor: Actor) -> str | None:
 
 
 async def account_of(rpc: Rpc, actor: Actor) -> dict[str, Any] | None:
-    """Return what `identity` has confirmed about the person for whom the call is made. Return `None` for a program,
+    """Return what `identity` has confirmed about the person for whom the call is made. Return `None` for an API client,
     which has no account.
 
     This is sent to `cases` with every form that is filed or corrected, and `cases` notes which answers differ from it.
@@ -73,8 +73,8 @@ def why_unused(reason: str, say: Catalogue) -> str:
 
 
 def in_words(filed: dict[str, Any]) -> dict[str, Any]:
-    """Return the answer of `cases` to a filing. For each consent that cannot be used, add a text in all languages that
-    explains why."""
+    """Return the response of `cases` to a filing. For each consent that cannot be used, add a text in all languages
+    that explains why."""
     if unused := filed.get("unused_consents"):
         for each in unused:
             each["detail"] = {language: why_unused(each["reason"], say) for language, say in CATALOGUES.items()}

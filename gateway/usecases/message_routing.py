@@ -1,6 +1,6 @@
-"""Finds the department that answers a message: the one that the message names, the one of its case, or the one whose
-service the text resembles most. If there is none, a front office gets the message and forwards it. So nobody has to
-know which department is competent."""
+"""Routes a citizen's message to the department that answers it: the one that the message names, the one of its case, or
+the one whose service the text resembles most. If there is none, a front office gets the message and forwards it. So
+nobody has to know which department is competent."""
 
 from __future__ import annotations
 

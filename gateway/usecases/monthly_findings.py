@@ -1,8 +1,9 @@
-"""Chooses what a head of department reads on the first day of a month: the problems (findings) that affect most people.
-Each finding has a count, the values for its texts, a link to its evidence, and a link to what can be changed.
+"""Monthly findings: chooses what a head of department reads on the first day of a month: the problems (findings) that
+affect most people. Each finding has a count, the values for its texts, a link to its evidence, and a link to what can
+be changed.
 
 `cases` finds slow steps, documents that cause trouble, needless visits to the counter, and searches without a result.
-`rating` finds what many people say.
+`rating` finds common topics in what people write.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from gateway.i18n import Catalogue
 
 SHOWN: Final = 3
 FEWEST: Final = 10
-"""What hits fewer people than these is no finding."""
+"""A problem that affects fewer people than this is no finding."""
 
 DESCRIPTION: Final = "mend.change-item"
 """The text of the link to what applicants read about a service, so that somebody can write it more clearly."""
@@ -25,7 +26,7 @@ Found = Mapping[str, Any]
 
 
 class Change(NamedTuple):
-    """A link to a page that helps to fix a finding: the key of the link's text, and its address."""
+    """A link to a page that helps to fix a finding: the key of the link's text, and its URL."""
 
     text: str
     address: str
@@ -35,7 +36,7 @@ class Change(NamedTuple):
 class Finding:
     """A finding as the page shows it. `kind` names its texts. The texts about it may use everything in `facts`.
 
-    `evidence` is the address of the cases or texts behind it. It may be empty.
+    `evidence` is the URL of the cases or texts behind it. It may be empty.
     """
 
     kind: str
@@ -62,13 +63,13 @@ class Finding:
 
 
 def list_findings(found: Found, said: Found | None, say: Catalogue, *, may_read: bool) -> list[Finding]:
-    """Return all findings, those that affect most people first. `said` is the answer of `rating`, or None. `may_read`
+    """Return all findings, those that affect most people first. `said` is the response of `rating`, or None. `may_read`
     says whether the reader may open what people have written."""
     whose = {name: found[name] for name in ("department", "region") if found.get(name)}
     every = [_of_cases(each, whose, say, is_own=may_read) for each in found["findings"]]
     every += [_of_search(each) for each in found["searches"]]
     every += _of_texts(said, say, may_read=may_read) if said else ()
-    # a newer release of a service may find what this gateway has no words for
+    # a newer release of a service may find what this gateway has no translation for
     known = (each for each in every if each.people >= FEWEST and f"finding.{each.kind}" in say)
     return sorted(known, key=lambda each: -each.people)
 

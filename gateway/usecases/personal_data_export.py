@@ -1,4 +1,5 @@
-"""Gathers all data that the platform has about a person from every service, for a file that they can download."""
+"""Personal data export: gathers all data that the platform has about a person from every service, for a file that they
+can download."""
 
 from __future__ import annotations
 
@@ -23,10 +24,10 @@ async def gather(calls: Calls) -> dict[str, Any]:
     the rest, or null if there is no more. `messages` are those of the inbox, and `written_messages` those to
     departments.
 
-    Each page of the list of cases takes two calls of services. That makes 104 calls for the largest file, and nine for
-    nearly everybody.
+    Each page of the list of cases takes two RPCs. That makes 104 RPCs for the largest file, and nine for nearly
+    everybody.
     """
-    # this call comes first: it checks whether the caller may have the data, and adds an entry to the access log
+    # this RPC comes first: it checks whether the caller may have the data, and adds an entry to the access log
     known: dict[str, Any] = await calls.call(identity.get_personal_data)
     filed, waiting, drafts, declined, messages, preferences, certificates, written = await asyncio.gather(
         _pages(lambda cursor: _cases(calls, cursor)),

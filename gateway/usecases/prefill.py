@@ -1,6 +1,6 @@
-"""Fills in the form of an item with what the platform knows about a person, so that nobody is asked for it again.
+"""Prefills the form of an item with what the platform knows about a person, so that nobody is asked for it again.
 
-This takes two calls. `identity` says what the account has confirmed. `cases` adds certificates and earlier cases, and
+This takes two RPCs. `identity` says what the account has confirmed. `cases` adds certificates and earlier cases, and
 decides what of all this the form may show to whom.
 """
 
@@ -44,8 +44,8 @@ async def begin_filled(
 
 
 async def begin_draft(page: Page, item: str, key: str, answers: dict[str, Any] | None = None) -> str:
-    """Begin a draft for a page, and return its id. The id is `key`, so a button that is pressed twice begins only one
-    draft.
+    """Begin a draft for a page, and return its id. The id is the idempotency key `key`, so a button that is pressed
+    twice begins only one draft.
 
     `answers` are answers that the person gave before the form was opened.
     """

@@ -59,7 +59,7 @@ async def rate(rpc: Rpc, reply: Reply) -> str | None:
     if code is None:
         # the case was reopened, or its applicant no longer allows access without signing in
         return NOT_INVITED
-    # count attempts for each person, because all replies come from the provider's address
+    # rate limit by person, because all replies come from the provider's IP address
     request_context.address.set(f"reply {subject}"[:100])
     return await _rate(rpc, number, code, score)
 

@@ -1,4 +1,4 @@
-"""Checks the address of a webhook before a subscription is created."""
+"""SSRF protection: validates the URL of a webhook before a subscription is created."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from contracts.errors import InvalidInput, ServiceUnavailable
 
 
 class Endpoints:
-    """Checks addresses of webhooks. The gateway does this and not the service, since a DNS lookup needs the outside
-    network, and must not happen in a transaction."""
+    """Validates webhook URLs. The gateway does this and not the service, since a DNS lookup needs outbound network
+    access, and must not happen in a transaction."""
 
     def __init__(self, resolve: Resolve, networks: Networks, *, plain_at_loopback: bool = False) -> None:
         self._resolve = resolve
@@ -17,7 +17,7 @@ class Endpoints:
         self._plain_at_loopback = plain_at_loopback
 
     async def require_allowed(self, url: str, owner: str) -> None:
-        """Raise `InvalidInput` for a URL that webhooks must not call. The address is checked again for each
+        """Raise `InvalidInput` for a URL that webhooks must not call. The IP address is checked again for each
         connection."""
         ssrf_guard.asking_for.set(owner)
         try:

@@ -1,9 +1,8 @@
-"""Counts what people do through the gateway (sign in, file, read, rate), so that alerts and the dashboard can watch
-each act by itself. Filings are one request in a hundred: if all of them fail, the share of all requests that fail
-hardly changes.
+"""Prometheus metrics for user actions (sign in, file, read, rate), so that alerts and the dashboard can watch each
+action by itself. Filings are one request in a hundred: if all of them fail, the overall error rate hardly changes.
 
-An act has failed if the answer is 5xx. A refusal counts as an answer, and so does a page that says what is missing. An
-answer that takes longer than `SLOW_SECONDS` counts as slow: people then try again, or give up.
+An action has failed if the response is 5xx. A refusal is no failure, and neither is a page that says what is missing. A
+response that takes longer than `SLOW_SECONDS` counts as slow: people then try again, or give up.
 """
 
 from __future__ import annotations
@@ -16,13 +15,13 @@ from gateway import metrics
 from gateway.auth.channels import place_of
 
 SIGN_IN, FILE, READ, RATE, NEWS, OTHER = ACTS = ("sign-in", "file", "read", "rate", "news", "other")
-"""The acts that are counted separately. `NEWS` means that somebody reads their inbox; emails and text messages have
-alerts of their own. `OTHER` is every change that is none of the other acts, mostly by staff."""
+"""The actions that are counted separately. `NEWS` means that somebody reads their inbox; emails and text messages have
+alerts of their own. `OTHER` is every change that is none of the other actions, mostly by staff."""
 
 PROGRAM = "program"
-"""The channel that is counted for programs that call the API in their own name. They may belong to a department or to
-the platform. Their calls come through none of the channels for people, such as `web` or `kiosk`, but failures of these
-calls count, too."""
+"""The channel label for clients that call the API in their own name. They may belong to a department or to the
+platform. Their requests come through none of the channels for people, such as `web` or `kiosk`, but their failures
+count, too."""
 
 SLOW_SECONDS = 8.0
 """The time after which a request counts as slow. Some pages wait on purpose until a register has sent a document, but
@@ -59,13 +58,13 @@ def channel_of(path: str) -> str:
 
 
 def channel_of_caller(actor: Actor) -> str:
-    """Return the channel of a caller of the API. It is `PROGRAM` for a program that calls in its own name, because the
-    subject of its token is the program itself."""
+    """Return the channel of a caller of the API. It is `API_CLIENT` for a client that calls in its own name, because
+    the subject of its token is the client itself."""
     return PROGRAM if actor.subject == actor.client else actor.channel
 
 
 def begin() -> None:
-    """Create a Prometheus counter with the value 0 for each act, channel and outcome. Otherwise a counter would only
+    """Create a Prometheus counter with the value 0 for each action, channel and outcome. Otherwise a counter would only
     appear with the first failure, and Prometheus would miss that failure."""
     for act in ACTS:
         for channel in (*CHANNELS, PROGRAM):

@@ -1,4 +1,4 @@
-"""The appointment for which a case is suspended, in words: a site visit, a hearing or the like. The history of the case
+"""Describes the appointment for which a case is suspended: a site visit, a hearing or the like. The history of the case
 has what the office has written about it."""
 
 from __future__ import annotations

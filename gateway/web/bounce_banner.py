@@ -1,5 +1,5 @@
-"""Tells people once in each session that emails do not reach them. The session already has this information, so no page
-makes a call for it."""
+"""The banner that notifies people once in each session that their emails bounce. The session already has this
+information, so no page makes an RPC for it."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from gateway.auth.sessions import TOLD, Cookies, Visitor
 
 
 def mail_to_check(cookies: Cookies, request: Request, place: Place, visitor: Visitor | None) -> str | None:
-    """Return the visitor's email address, masked, if messages to it come back and they have not been told in this
+    """Return the visitor's email address, masked, if messages to it bounce and they have not been notified in this
     session. Otherwise return `None`. At a kiosk or a counter it is always `None`, since somebody else might read it."""
     if visitor is None or visitor.unreachable is None or not place.is_own_device:
         return None
@@ -25,6 +25,6 @@ def note_told(cookies: Cookies, response: Response, visitor: Visitor) -> None:
 
 
 def _session(visitor: Visitor) -> str:
-    """Return a hash of the session. The cookie that says that the person was told contains it, because this cookie
+    """Return a hash of the session. The cookie that says that the person was notified contains it, because this cookie
     outlives the session."""
     return hashlib.sha256(visitor.secret.encode()).hexdigest()[:16]

@@ -1,4 +1,4 @@
-"""Reads case numbers that people type or paste into a page."""
+"""Parses case numbers that people type or paste into a page."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ InAddress = Annotated[str, Query(max_length=LONGEST_COPY)]
 
 
 def read_number(page: Page, written: str) -> tuple[str, str]:
-    """Find the case number in a text that was typed or pasted. Return the number and an empty text. If there are
-    several numbers, return the whole text, and a sentence that says what is wrong with it."""
+    """Find the case number in a text that was typed or pasted. Return the number and an empty string. If there are
+    several numbers, return the whole text, and an error message."""
     try:
         return case_number(written)[:MOST_SHOWN], ""
     except InvalidInput as error:

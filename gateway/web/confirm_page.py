@@ -1,5 +1,4 @@
-"""Asks for a confirmation before something that cannot be undone, on a page that says what will happen and who is
-told."""
+"""The confirmation page before something that cannot be undone. It says what will happen and who is notified."""
 
 from __future__ import annotations
 
@@ -14,20 +13,20 @@ from gateway.web.form_recovery import AGAIN, OPENER, SEEN_AT, SENT_TO
 from gateway.web.page import Page, text_in
 
 SURE: Final = "sure"
-"""The name of both buttons on the page of a question. With the value `yes`, the action is taken. With `no`, the page
-with the form is shown again as it was typed."""
+"""The name of both buttons on a confirmation page. With the value `yes`, the action is taken. With `no`, the page with
+the form is shown again as it was typed."""
 
 _OF_EACH_PAGE: Final = (SURE, OPENER, AGAIN, SEEN_AT, SENT_TO, "acting")
-"""The names of hidden fields that every page adds to its own forms. A question need not pass them on."""
+"""The names of hidden fields that every page adds to its own forms. A confirmation page need not pass them on."""
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
     """The question whether somebody really wants to do something. `ends` are sentences about the consequences.
 
-    The button with the text `button` does it: it posts `fields` to `address`. The other button has the text `keep` and
-    leads back to `page`. Without a `page`, it posts the `fields`, too: they have what somebody has typed, so that the
-    form can be shown again with it.
+    The button with the text `button` does it: it posts `fields` to the URL `address`. The other button has the text
+    `keep` and leads back to `page`. Without a `page`, it posts the `fields`, too: they have what somebody has typed, so
+    that the form can be shown again with it.
 
     If there is a `reason`, it is shown as other people will read it, and `told` says who they are. `before` says what
     has to happen first.
@@ -56,10 +55,10 @@ def is_sure(posted: FormData) -> bool:
 
 
 def is_left(posted: FormData) -> bool:
-    """Return whether somebody has pressed the button that leads back from a question to their form."""
+    """Return whether somebody has pressed the button that leads back from a confirmation page to their form."""
     return text_in(posted, SURE) == "no"
 
 
 def fields_of(posted: FormData) -> list[tuple[str, str]]:
-    """Return the fields of a posted form, so that the page of the question can post them again."""
+    """Return the fields of a posted form, so that the confirmation page can post them again."""
     return [(name, str(value)) for name, value in posted.multi_items() if name not in _OF_EACH_PAGE]

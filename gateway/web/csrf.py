@@ -1,4 +1,5 @@
-"""Adds security headers to every answer, and refuses requests that are too large or that another site has posted."""
+"""Security middleware: CSRF protection, security headers on every response, and size limits for request headers and
+bodies."""
 
 from __future__ import annotations
 
@@ -24,7 +25,7 @@ UPLOADS = re.compile(
     r"|/bring/papers/[^/]+"
     r"|/api/v1/pictures"
 )
-"""Matches the addresses to which files are uploaded. Their functions read the file while it arrives, and limit its size
+"""Matches the paths to which files are uploaded. Their handlers read the file while it arrives, and limit its size
 themselves."""
 WITH_PICTURES = re.compile(r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]+/)?rating|/messages/[^/]+")
 """Matches the pages whose form may contain pictures. The limit for larger requests only applies there if the form
@@ -33,7 +34,7 @@ MAX_HEADERS = 32_768
 MAX_ACCEPT = 1_000
 READ_ON_SECONDS = 10.0
 CODINGS = ("gzip", "x-gzip", "deflate", "br", "zstd", "compress", "x-compress")
-"""The values of `Content-Encoding` for a compressed body. Some programs write `UTF-8` there, which changes nothing."""
+"""The values of `Content-Encoding` for a compressed body. Some clients write `UTF-8` there, which changes nothing."""
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 WITHOUT_COOKIES = (
     "/api/",
@@ -46,7 +47,7 @@ WITHOUT_COOKIES = (
     "/oauth/register",
     "/unsubscribe/",
 )
-"""The beginnings of addresses that ignore cookies and check what the request itself contains, such as a token. So
+"""The path prefixes of routes that ignore cookies and check what the request itself contains, such as a token. So
 another site's page cannot misuse a visitor's session there."""
 
 IN_SIGN_INS = (
@@ -59,17 +60,17 @@ IN_SIGN_INS = (
     "/account/security/address",
     "/account/security/upstream",
     "/signed-out",
-    # what the foot of these pages leads to
+    # what the footer of these pages links to
     "/help",
     "/privacy",
     "/accessibility",
 )
-"""The beginnings of addresses that people pass while they sign in to another site. That site may have opened them in a
-small window, which must be able to report back to it. `Cross-Origin-Opener-Policy` would separate the two."""
+"""The path prefixes that people pass while they sign in to another site. That site may have opened them in a popup
+window, which must be able to report back to it. `Cross-Origin-Opener-Policy` would separate the two."""
 
 FROM_ANYWHERE = (*WITHOUT_COOKIES, "/oauth/authorize", "/oauth/logout")
-"""The beginnings of addresses that accept posts from other sites. The last two do read cookies, so their functions
-check that a decision was made on our own page."""
+"""The path prefixes that are exempt from the CSRF check. The last two do read cookies, so their handlers check that a
+decision was made on our own page."""
 
 HEADERS = {
     "Content-Security-Policy": content_security_policy(),
@@ -78,7 +79,7 @@ HEADERS = {
     "Referrer-Policy": "same-origin",
     "Cross-Origin-Opener-Policy": "same-origin",
     "Permissions-Policy": "camera=(), microphone=(), geolocation=()",
-    # most answers are personal; an answer that is public sets this header itself
+    # most responses are personal; a public response sets this header itself
     "Cache-Control": "no-store",
 }
 WITH_POSITION = {"Permissions-Policy": "camera=(), microphone=(), geolocation=(self)"}
@@ -91,7 +92,7 @@ HTTPS_HEADERS = {"Strict-Transport-Security": "max-age=31536000"}
 
 
 class SecurityHeaders:
-    """Middleware that adds the security headers to each answer. Headers that the answer sets itself are kept."""
+    """Middleware that adds the security headers to each response. Headers that the response sets itself are kept."""
 
     def __init__(self, app: ASGIApp, is_https: bool) -> None:
         self._app = app
@@ -130,11 +131,11 @@ class HeaderLimit:
 
 
 def _reading_on(receive: Receive, send: Send) -> Send:
-    """Return a `send` function that reads the rest of the request for a moment after the answer, before the connection
-    is closed.
+    """Return a `send` function that drains the rest of the request for a moment after the response, before the
+    connection is closed.
 
-    Browsers and many programs read an answer only when they have sent everything. Without this, they would see a broken
-    connection and no answer.
+    Browsers and many other clients read a response only when they have sent everything. Without this, they would see a
+    broken connection and no response.
     """
 
     async def send_then_read(message: Message) -> None:
@@ -151,8 +152,8 @@ def _reading_on(receive: Receive, send: Send) -> Send:
 
 
 def _brief(scope: Scope) -> Scope:
-    """Return the request without most of its headers. Only those for the type and the language of the answer are left,
-    because the answer to a request with too many headers needs no others."""
+    """Return the request without most of its headers. Only those for the type and the language of the response are
+    left, because the response to a request with too many headers needs no others."""
     asked = [(name, value[:MAX_ACCEPT]) for name, value in scope["headers"] if name in (b"accept", b"accept-language")]
     return {**scope, "headers": asked[:2]}
 
@@ -190,7 +191,8 @@ class BodyLimit:
 
 
 class PlainBodies:
-    """Middleware that refuses a compressed body and says so. A small one could unpack to one of any size."""
+    """Middleware that refuses a compressed body and says so. A small one could unpack to one of any size (a
+    decompression bomb)."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
@@ -199,7 +201,7 @@ class PlainBodies:
         if scope["type"] == "http":
             named = Headers(scope=scope).get("content-encoding", "").lower()
             if any(coding.strip() in CODINGS for coding in named.split(",")):
-                # RFC 9110, section 15.5.16: the answer names the codings that would have been accepted
+                # RFC 9110, section 15.5.16: the response names the codings that would have been accepted
                 response = answer(Request(scope), COMPRESSED, {"Accept-Encoding": "identity", "Connection": "close"})
                 await response(scope, receive, _reading_on(receive, send))
                 return
@@ -214,8 +216,8 @@ def _may_bring_files(path: str, headers: Headers) -> bool:
 
 
 class SameSitePosts:
-    """Middleware that refuses posts from other sites' pages, since the browser may send our visitor's cookies with
-    them. So forms need no hidden token."""
+    """CSRF protection: middleware that refuses posts from other sites' pages, since the browser may send our visitor's
+    cookies with them. So forms need no CSRF token."""
 
     def __init__(self, app: ASGIApp, base_url: str) -> None:
         self._app = app
@@ -237,7 +239,7 @@ def is_from_another_site(request: Request, base_url: str) -> bool:
     """Return whether another site's page sent the request. Every current browser says so by `Sec-Fetch-Site` (Fetch
     Metadata) or `Origin`.
 
-    A program that sends neither has no visitor's cookies to misuse.
+    A client that sends neither has no visitor's cookies to misuse.
     """
     site = request.headers.get("sec-fetch-site")
     if site is not None:

@@ -1,4 +1,4 @@
-"""Reads dates in the answers of services."""
+"""Helpers for dates in the responses of services."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def last_day(until: str, zone: ZoneInfo) -> str:
 def expected_on(due: Mapping[str, Any]) -> str | None:
     """Return the day by which an applicant can expect an answer. `due` is the time limit of their case. The last day of
     the limit may be a day off, on which nobody answers."""
-    # replicas of `cases` of the former release know only the time limit
+    # replicas of `cases` of the previous release know only the time limit
     day: str | None = due.get("answer_on") or due["on"]
     return day
 

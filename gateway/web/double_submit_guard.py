@@ -1,9 +1,9 @@
-"""Ignores the second click of a double click if it hits a button on the next page.
+"""Double-submit guard: ignores the second click of a double click if it hits a button on the next page.
 
 Nobody can have read that page yet, and its button does something else. So a page that follows a click has a hidden
 field in each form, with the earliest time at which somebody can have seen it. With scripts, the browser itself measures
-how long the page is visible, and then removes the field (`first-moment.js`). Programs do not click twice by mistake, so
-they may post at once.
+how long the page is visible, and then removes the field (`first-moment.js`). Other clients do not click twice by
+mistake, so they may post at once.
 """
 
 from __future__ import annotations
@@ -28,16 +28,16 @@ MOMENT: Final = 1.0
 """How many seconds a page must be visible before its buttons work. Double clicks on our pages took up to a second."""
 
 _LONGEST_WAY: Final = 3.0
-"""The longest time in seconds that a page and a press may be on their way. It limits what a wrong clock can do."""
+"""The longest time in seconds that a page and a press may be in transit. It limits what a wrong clock can do."""
 
 _ACTED_SECONDS: Final = 10
 
 TO_SIGN_IN: Final = ("/login", "/oauth/", "/hall/login")
-"""The beginnings of addresses of the sign-in. Whoever is redirected there types a password next, or gets the page that
-they have asked for."""
+"""The path prefixes of the sign-in. Whoever is redirected there types a password next, or gets the page that they have
+asked for."""
 
 _QUICK: Final = ("/login", "/oauth/", "/device", "/register", "/recover")
-"""The beginnings of addresses whose pages take a press at once. They belong to signing in."""
+"""The path prefixes of pages that accept a press at once. They belong to signing in."""
 
 _QUESTIONS: Final = ("shared/confirm_page.html", "shared/refusal.html", "shared/originals.html")
 """The templates of pages that ask whether somebody is sure, after a press that has changed nothing yet."""
@@ -85,12 +85,12 @@ def _is_press(scope: Scope) -> bool:
 
 def _is_of_browser(headers: Headers) -> bool:
     """Return whether the request comes from a browser, where somebody has pressed a button. The `User-Agent` of every
-    browser begins with `Mozilla/`, and programs send their own names."""
+    browser begins with `Mozilla/`, and other clients send their own names."""
     return headers.get("user-agent", "").startswith("Mozilla/")
 
 
 def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> str:
-    """Return the value of the hidden field `SEEN_AT` for this page, or an empty text if its buttons work at once.
+    """Return the value of the hidden field `SEEN_AT` for this page, or an empty string if its buttons work at once.
 
     The value is the earliest time at which somebody can see the page. If the page asks for a confirmation, the word
     `asked` follows.
@@ -102,7 +102,7 @@ def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> s
     if request.method == "POST":
         if template in _QUESTIONS and (status != 422 or template == "shared/originals.html"):
             return f"{clock.timestamp():.3f} {_ASKED}"
-        # the same press on a form with faults shows the same faults again
+        # the same press on a form with errors shows the same errors again
         return "" if status == 422 else f"{clock.timestamp():.3f}"
     if acted is None:
         return ""
@@ -154,7 +154,7 @@ def without_unread_answer(request: Request, posted: FormData) -> FormData:
 
 def _is_unseen(request: Request, posted: FormData) -> bool:
     since = clock.timestamp() - _time_in(str(posted.get(SEEN_AT, "")).partition(" ")[0])
-    # the clocks of two gateways may differ a little. If they differ by more than any way takes, ignore them
+    # the clocks of two gateways may differ a little. If they differ by more than any latency, ignore them
     return -2 * _LONGEST_WAY < since < MOMENT and _is_of_browser(request.headers)
 
 

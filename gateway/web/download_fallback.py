@@ -1,7 +1,8 @@
-"""Lets people download files although their browser cannot save any, like WeChat's browser on Android.
+"""Download fallback: lets people download files although their browser cannot save any, like WeChat's browser on
+Android.
 
-Each download (`MayBeSaved`) then leads to a page that asks them to open it in another browser. The address of this page
-has a ticket, with which the other browser can save this one file for some minutes. It signs nobody in. The ticket is
+Each download (`MayBeSaved`) then leads to a page that asks them to open it in another browser. The URL of this page has
+a ticket, with which the other browser can save this one file for some minutes. It signs nobody in. The ticket is
 encrypted and contains the session, so it ends with the session.
 """
 
@@ -64,7 +65,7 @@ async def on_cannot_save(request: Request, _: Exception) -> Response:
 @router.get("")
 async def show_page(page: ThisPage, ticket: Annotated[str, Query(max_length=4_000)] = "") -> Response:
     """Show how to open this page in another browser. In that browser, show a button that saves the file. The file is
-    only sent after a click on the button, since chat programs also load the links that they show."""
+    only sent after a click on the button, since chat apps also load the links that they show."""
     return _page(page, ticket if _opened(page.request, ticket) else "")
 
 
@@ -91,9 +92,9 @@ def _opened(request: Request, sealed: str) -> dict[str, Any] | None:
 
 
 class _Download(Response):
-    """A response that requests the address in the ticket with the ticket's session, and passes the file on. If the
-    answer is not a file, a page says that the ticket no longer works. The other browser must never get a page of the
-    visitor, or a cookie."""
+    """A response that requests the URL in the ticket with the ticket's session, and passes the file on. If the result
+    is not a file, a page says that the ticket no longer works. The other browser must never get a page of the visitor,
+    or a cookie."""
 
     def __init__(self, page: Page, ticket: dict[str, Any]) -> None:
         super().__init__()

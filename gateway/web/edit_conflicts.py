@@ -1,8 +1,8 @@
-"""Lets several people edit one text. Whoever saves later is told what others have changed, and does not lose their own
-text.
+"""Optimistic locking for texts that several people edit. Whoever saves later sees what others have changed, and does
+not lose their own text.
 
-For this, a form contains the revision that was opened, and a checksum of each field (its mark). The marks show later
-who has changed which field.
+For this, a form contains the revision that was opened, and a checksum of each field. The checksums show later who has
+changed which field.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from starlette.responses import Response
 from gateway.web.page import Page, text_in
 
 READ: Final = "_read"
-"""The name of the hidden field with the marks (checksums) of all texts that the form showed when it was opened."""
+"""The name of the hidden field with the checksums of all texts that the form showed when it was opened."""
 
 MOST_DIGITS: Final = 10
 
 
 @dataclass(frozen=True, slots=True)
 class Both:
-    """The combined contents of a form that several people have edited at the same time. `typed` has the text for each
+    """The merged contents of a form that several people have edited at the same time. `typed` has the text for each
     field.
 
     `theirs` has fields that both this person and others have changed, with the text that the others have saved. `taken`
@@ -59,8 +59,8 @@ def marks_of(shown: Mapping[str, str]) -> str:
 
 
 def compare(typed: Mapping[str, str], now: Mapping[str, str], posted: FormData) -> Both:
-    """Combine what this person has `typed` into a form with the texts that are saved `now`. Others may have saved them
-    after the form was opened. The marks in `posted` show who has changed which field."""
+    """Merge what this person has `typed` into a form with the texts that are saved `now`. Others may have saved them
+    after the form was opened. The checksums in `posted` show who has changed which field."""
     read = _marks_in(posted)
     both, theirs, taken = dict(typed), {}, set()
     for name, text in now.items():
@@ -76,7 +76,7 @@ def compare(typed: Mapping[str, str], now: Mapping[str, str], posted: FormData) 
 
 def is_as_read(posted: FormData, name: str, typed: str) -> bool:
     """Return whether a field still has the text that the form showed when it was opened. If the posted form has no
-    marks, because the page was opened before an upgrade, nobody can tell, and the answer is `True`."""
+    checksums, because the page was opened before an upgrade, nobody can tell, and the result is `True`."""
     return READ not in posted or _marks_in(posted).get(name, _mark("")) == _mark(typed)
 
 

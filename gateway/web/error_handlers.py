@@ -1,4 +1,5 @@
-"""Turns errors into responses: a page for people with a browser, and a problem (RFC 9457) for every program."""
+"""Exception handlers. They turn errors into responses: an error page for browsers, and problem details (RFC 9457) for
+API clients."""
 
 from __future__ import annotations
 
@@ -50,7 +51,8 @@ FOR_PROGRAMS = (
 )
 
 _MOST_FAULTS = 100
-"""The most faults that an answer lists. A body can have a hundred thousand, and nobody reads more than these."""
+"""The maximum number of validation errors that a response lists. A body can have a hundred thousand, and nobody reads
+more than these."""
 
 _FILED = {"case": "cases", "joint case": "joint"}
 """What a draft becomes when it is filed, and the first part of the path at which the page of this case is."""
@@ -61,14 +63,14 @@ says who is signed in, and offers to sign in as somebody else."""
 
 
 def shown_path(scope: Scope) -> str:
-    """Return the address of a request as a log may show it: the route, without the values of its parameters.
+    """Return the path of a request as a log may show it: the route, without the values of its parameters.
 
-    Some addresses contain a code that gives access. And when few people use the site, the log would show who opened a
-    case just before it was rated anonymously.
+    Some URLs contain a code that gives access. And when few people use the site, the log would show who opened a case
+    just before it was rated anonymously.
     """
     if "route" in scope:
         return str(scope["route"].path)
-    # without a route, only files and the API's description have known addresses: anything else may contain anything
+    # without a route, only static files and the OpenAPI document have known paths: anything else may contain anything
     return str(scope["path"]) if "endpoint" in scope else "-"
 
 
@@ -87,7 +89,7 @@ def answer(
     if not wants_page(request):
         return problems.respond(problem, speak(request), headers, **extensions)
     others = _others(page)
-    # the page does not name the visitor: that takes a call of a service, and this call may be what has failed
+    # the page does not name the visitor: that takes an RPC, and this RPC may be what has failed
     page = page or Page(request, None)
     return page.render(
         "shared/problem.html",
@@ -105,16 +107,16 @@ def answer(
 
 
 def _others(page: Page | None) -> str:
-    """Return the address at which the visitor can sign in with another account and come back to this page. They may
-    need this if a relative has sent them the link. Return an empty text where people share the device."""
+    """Return the URL at which the visitor can sign in with another account and come back to this page. They may need
+    this if a relative has sent them the link. Return an empty string where people share the device."""
     if page is None or not page.place.is_own_device:
         return ""
     return f"{page.place.start}?next={quote(local_path(page_of(page.request)), safe='')}&fresh=true"
 
 
 async def _principals(page: Page | None) -> list[dict[str, str]]:
-    """Return the people for whom the visitor could open this page of a case: each one's `name`, and the `address` that
-    begins to act for them. A guardian gets the mails about a child's case, but sees it only while acting for the child.
+    """Return the people for whom the visitor could open this page of a case: each one's `name`, and the URL that begins
+    to act for them. A guardian gets the mails about a child's case, but sees it only while acting for the child.
 
     The list does not depend on whether the case exists.
     """
@@ -136,8 +138,8 @@ async def _principals(page: Page | None) -> list[dict[str, str]]:
 
 
 async def _page_of_visitor(request: Request) -> Page | None:
-    """Return the `Page` of the request with the name of its visitor, for the page of an error. Return `None` if nobody
-    is signed in, or where people share the device."""
+    """Return the `Page` of the request with the name of its visitor, for the error page. Return `None` if nobody is
+    signed in, or where people share the device."""
     place = place_of(request.url.path)
     if not (wants_page(request) and place.is_own_device and request.app.state.cookies.read(request, place.cookie)):
         return None
@@ -156,20 +158,20 @@ async def _page_of_visitor(request: Request) -> Page | None:
 
 
 def _form_of(request: Request) -> str:
-    """Return the address of the page whose form was posted. Return an empty text at the counter: forms are not filled
-    in again there, since the next person sees the screen."""
+    """Return the URL of the page whose form was posted. Return an empty string at the counter: forms are not filled in
+    again there, since the next person sees the screen."""
     address = came_from(request) or page_of(request)
     return "" if place_of(request.url.path) is HALL_PLACE or address.startswith("//") else address
 
 
 async def on_error(request: Request, error: Exception) -> Response:
-    """Answer an error that a service has raised, or that the check of the access token has raised."""
+    """Handle an error that a service has raised, or that the check of the access token has raised."""
     place = place_of(request.url.path)
     # nobody should have to type a password at a kiosk: its page says what is needed, and the citizen does it on their
     # phone
     if isinstance(error, StepUpRequired) and wants_page(request) and place.is_own_device:
-        # a browser may leave out the `Referer`. The address of the request is right then, too, because a form that
-        # needs a higher level of assurance is posted to its own page
+        # a browser may leave out the `Referer`. The path of the request is right then, too, because a form that needs a
+        # higher level of assurance is posted to its own page
         address = page_of(request) if came_from(request) else request.url.path
         address = kept_page(address, await form_recovery.keep(request, address))
         return RedirectResponse(f"{place.start}?next={quote(local_path(address), safe='')}&acr={error.args[0]}", 303)
@@ -192,7 +194,7 @@ async def on_error(request: Request, error: Exception) -> Response:
 
 
 async def on_invalid_request(request: Request, error: Exception) -> Response:
-    """Answer a request that FastAPI's validation refuses. The answer lists every wrong value in its body, query or
+    """Handle a request that fails FastAPI's validation. The response lists every invalid value in its body, query or
     headers."""
     assert isinstance(error, RequestValidationError)  # noqa: S101 for the type checker; registered for it alone
     if isinstance(error.body, bytes):
@@ -207,12 +209,12 @@ async def on_invalid_request(request: Request, error: Exception) -> Response:
 
 
 async def on_http_error(request: Request, error: Exception) -> Response:
-    """Answer Starlette's own errors: an unknown address, a wrong method, an unreadable body."""
+    """Handle Starlette's own errors: an unknown path, a wrong method, an unreadable body."""
     assert isinstance(error, HTTPException)  # noqa: S101 for the type checker; registered for it alone
     if isinstance(error.__cause__, UnicodeDecodeError):
         return answer(request, problems.NOT_UTF_8)
     if isinstance(error.__cause__, RecursionError):
-        # the JSON parser has given up before the body could be validated
+        # the JSON parser has hit the recursion limit before the body could be validated
         too_deep = problems.worded([{"pointer": "", "rule": "maxDepth", "value": MAX_DEPTH}], speak(request))
         return answer(request, PROBLEM_OF_ERROR[InvalidInput], errors=too_deep)
     problem = PROBLEM_OF_STATUS.get(error.status_code, Problem(error.status_code, "unreadable"))
@@ -222,15 +224,15 @@ async def on_http_error(request: Request, error: Exception) -> Response:
     if error.status_code == 404 and (address := _as_spelled(request)):
         return RedirectResponse(address, 301, headers)
     if error.status_code == 405 and (methods := request.app.state.addresses.methods_at(request.url.path)):
-        # Starlette names only the methods of the first route that fits the address
+        # Starlette names only the methods of the first route that matches the path
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _OF_OTHERS else None
     return answer(request, problem, headers, page, await _principals(page))
 
 
 def _as_spelled(request: Request) -> str | None:
-    """Return the corrected address if no route fits the request's address, but another spelling of it is a page.
-    Otherwise return `None`."""
+    """Return the corrected URL if no route matches the request's path, but another spelling of it is a page. Otherwise
+    return `None`."""
     scope = request.scope
     if request.method not in ("GET", "HEAD") or "endpoint" in scope:
         return None
@@ -247,10 +249,10 @@ async def on_sign_in_needed(request: Request, error: Exception) -> Response:
         return answer(request, PROBLEM_OF_ERROR[SessionEnded])
     place, address = place_of(request.url.path), local_path(error.args[0])
     if place is KIOSK_PLACE:
-        # a kiosk keeps nothing that was typed
+        # a kiosk stores nothing that was typed
         return RedirectResponse(sign_in_for(address), 303)
     if place is HALL_PLACE:
-        # what the clerk typed is not kept, such as the ID number of the person at the counter: the clerk reads their
+        # what the clerk typed is not stored, such as the ID number of the person at the counter: the clerk reads their
         # card again
         return RedirectResponse(
             place.start + (f"?next={quote(address, safe='')}" if address != f"{place.base}/" else ""), 303
@@ -269,7 +271,7 @@ def kept_page(address: str, kept: str | None) -> str:
 
 
 async def on_opened_by_another(request: Request, _: Exception) -> Response:
-    """Refuse a form if somebody else has signed in since its page was opened. What was typed is kept until the person
+    """Refuse a form if somebody else has signed in since its page was opened. What was typed is stored until the person
     who typed it is back."""
     place, address = place_of(request.url.path), page_of(request)
     if not wants_page(request):

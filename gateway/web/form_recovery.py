@@ -1,5 +1,5 @@
-"""Keeps what was typed into a form if the session had expired when it was sent. `identity` stores it, and the page
-fills it in again after the sign-in.
+"""Form recovery: preserves what was typed into a form if the session had expired when it was sent. `identity` stores
+it, and the page fills it in again after the sign-in.
 
 Each form says, encrypted, who has opened the page. So the author of a text is known even after the session has ended.
 And if somebody else has left a page open, nothing is done in the name of the person who is signed in now.
@@ -33,15 +33,14 @@ log = logging.getLogger(__name__)
 
 OPENER, AGAIN, SENT_TO = "_opener", "_unsent", "_sent_to"
 """The names of three hidden fields in our forms. They say who has opened the page, which unsent form was filled in
-again, and to which address the form was originally posted. The last one is for forms that the page of an error sends
-back."""
+again, and to which path the form was originally posted. The last one is for forms that the error page sends back."""
 
 SEEN_AT = "_seen_at"
 """The name of a hidden field that says when somebody can have seen the page (`gateway.web.double_submit_guard`)."""
 
 PARAMETER, BACK = "unsent", "back"
-"""A parameter of a page's address, with the id of an unsent form that the page has to fill in. With the value `back`,
-the form is not stored: this same request contains what was typed."""
+"""A query parameter with the id of an unsent form that the page has to fill in. With the value `back`, the form is not
+stored: this same request contains what was typed."""
 MOST_FIELDS = 200
 SECRET_NAMES = re.compile(
     r"password|credential|token|sealed|secret|challenge|^(user_)?code$|^_(opener|unsent|sent_to|seen_at)$"
@@ -50,12 +49,12 @@ SECRET_NAMES = re.compile(
 itself."""
 
 UNKNOWN: Final[list[Any]] = []
-"""Stands for somebody who had opened a page, but the gateway cannot tell who, because the key of its seals has changed
+"""Stands for somebody who had opened a page, but the gateway cannot tell who, because its encryption key has changed
 since. Nobody is the same person as this one."""
 
 POST_FORM = re.compile(r'<form\b(?![^>]*\baction="[^/])[^>]*\bmethod="post"[^>]*>')
-"""Matches the opening tag of a form that is posted to the gateway. On some pages, a form is posted to a client's
-address instead."""
+"""Matches the opening tag of a form that is posted to the gateway. On some pages, a form is posted to a client's URL
+instead."""
 
 _FILE = re.compile(r'<input\b[^>]*\btype="file"[^>]*\bname="([^"]*)"')
 _BEFORE_FILE = re.compile(r'<input type="hidden" name="acting"[^>]*( form="[\w-]+")>')
@@ -75,8 +74,8 @@ class Unsent:
     somebody. For a clerk, `typed` is empty until the citizen is back at the counter.
 
     `is_expected` is set if somebody has only changed the language or the text size. They know that the page is shown
-    again, so it only mentions values for which it no longer has a field. `is_unseen` is set if the form was sent within
-    the first moment of its page, and therefore refused.
+    again, so it only mentions values for which it no longer has a field. `is_unseen` is set if the form was sent so
+    soon after its page appeared that the double-submit guard refused it.
     """
 
     id: str
@@ -193,11 +192,11 @@ async def _read(request: Request) -> FormData:
 
 
 def sent_back(request: Request, actor: Actor | None) -> Unsent | None:
-    """Return the unsent form that this request contains, because the page of an error has sent it back to the form's
-    own page. Return `None` if there is none, or if somebody else had typed it."""
+    """Return the unsent form that this request contains, because the error page has sent it back to the form's own
+    page. Return `None` if there is none, or if somebody else had typed it."""
     posted: FormData = getattr(request.state, "posted", FormData())
     opener = opener_in(request, posted)
-    # the address is in the query if the gateway has sent the form back, because it was sent too early
+    # the path is in the query if the gateway has sent the form back, because it was sent too early
     sent_to = str(posted.get(SENT_TO, "")) or request.query_params.get(SENT_TO, "") if posted else ""
     if not sent_to or opener not in (None, actor and opener_of(actor)):
         return None
@@ -216,8 +215,8 @@ def sent_back(request: Request, actor: Actor | None) -> Unsent | None:
 
 
 async def find(request: Request, actor: Actor) -> Unsent | None:
-    """Return the unsent form that the page's address names. Return `None` if the address names none, or if the form
-    does not exist or belongs to somebody else."""
+    """Return the unsent form that the page's URL names. Return `None` if the URL names none, or if the form does not
+    exist or belongs to somebody else."""
     named = request.query_params.get(PARAMETER, "")[:64]
     if not named or named == BACK:
         return None
@@ -237,8 +236,8 @@ async def get(request: Request, named: str, actor: Actor) -> Unsent:
 
 
 async def discard(request: Request, posted: FormData, actor: Actor) -> None:
-    """Delete the stored copy of an unsent form, because the form is being sent again. If that fails, the page that
-    answers says so."""
+    """Delete the stored copy of an unsent form, because the form is being sent again. If that fails, the response says
+    so."""
     named = str(posted.get(AGAIN, ""))[:64]
     if named:
         with suppress(ServiceError, InternalError):
@@ -246,8 +245,8 @@ async def discard(request: Request, posted: FormData, actor: Actor) -> None:
 
 
 def way_back(request: Request, page: str, *, is_for_anybody: bool = False) -> dict[str, Any]:
-    """Return the data for a button on the page of an error. It leads back to the form and posts what was typed, so that
-    the form is filled in again. If nothing was typed, there is no such button.
+    """Return the data for a button on the error page. It leads back to the form and posts what was typed, so that the
+    form is filled in again. If nothing was typed, there is no such button.
 
     The form is filled in only for the person who had opened its page. If nobody can tell who that was, `is_for_anybody`
     lets the reader decide whether the text is theirs.
@@ -263,9 +262,9 @@ def way_back(request: Request, page: str, *, is_for_anybody: bool = False) -> di
 
 
 def address_with(page: str, kept: str | None, sent_to: str = "") -> str:
-    """Return the address of a page with the parameter that names an unsent form, which the page then fills in.
+    """Return the URL of a page with the parameter that names an unsent form, which the page then fills in.
 
-    `sent_to` is the address to which this form was posted, if the form itself does not say it.
+    `sent_to` is the path to which this form was posted, if the form itself does not say it.
     """
     address, _, place = page.partition("#")
     path, _, query = address.partition("?")

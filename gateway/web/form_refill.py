@@ -1,4 +1,5 @@
-"""Fills in a form again as somebody had typed it. This works on any page, without scripts."""
+"""Repopulates a form with what somebody had typed, by rewriting the page's HTML. This works on any page, without
+scripts."""
 
 from __future__ import annotations
 
@@ -14,14 +15,14 @@ Typed = Sequence[tuple[str, str]]
 
 BASE = frozenset({"base", "revision", "_read", "_last_read"})
 """The names of hidden fields in forms that several people can edit. They say which revision of the text was opened, and
-contain checksums of its fields (marks, see `gateway.web.edit_conflicts`).
+contain checksums of its fields (see `gateway.web.edit_conflicts`).
 
 With them, the page finds out what others have saved since, and asks about it.
 """
 
 VERSION = "version"
-"""The name of a hidden field with a revision. In a form with marks, it is the revision that was opened for editing. In
-any other form, it is the revision that the page shows now."""
+"""The name of a hidden field with a revision. In a form with checksums, it is the revision that was opened for editing.
+In any other form, it is the revision that the page shows now."""
 
 OF_QUESTIONS = BASE | {
     *("acting", "back", "begun_offline", "idempotency_key", "item", "item_version", "later", "leave", "wish"),
@@ -51,7 +52,7 @@ _CODE = "one-time-code"
 
 @dataclass(eq=False)
 class _Tag:
-    """An HTML tag and its place in the page. Its `attributes` can be changed before the page is written again. For a
+    """An HTML tag and its position in the page. Its `attributes` can be changed before the page is written again. For a
     text area, `inner_end` is the end of its text."""
 
     name: str
@@ -117,7 +118,7 @@ class _Page(HTMLParser):
 
 
 def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[str, list[str]]:
-    """Fill in a form of the page again. `typed` has the values that somebody had typed, and `sent_to` is the address to
+    """Fill in a form of the page again. `typed` has the values that somebody had typed, and `sent_to` is the path to
     which they had posted them. Return the new page, and the values for which it has no field any more.
 
     Hidden fields keep the values of the page. Passwords, codes and files are never filled in. `besides` is HTML to add
@@ -136,7 +137,7 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
     for control in controls:
         name = control.attributes["name"] or ""
         if name in base and base & posted:
-            # a page that was opened before an upgrade may have no marks. Those of the new text would then be wrong
+            # a page that was opened before an upgrade may have no checksums. Those of the new text would then be wrong
             control.attributes["value"] = values[name][0] if values[name] else ""
         if _is_left(control):
             continue
@@ -146,7 +147,7 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
     for control in placed:
         _show(control)
     for control in filter(_is_left, controls):
-        # these values were not typed, or are not kept. For a file, some browsers send its name
+        # these values were not typed, or are not stored. For a file, some browsers send its name
         left.pop(control.attributes["name"] or "", None)
     added = [(page.forms[form].end, besides)] if form in page.forms else []
     return _written(html, added, controls), _texts(
@@ -190,8 +191,8 @@ def _show(control: _Tag) -> None:
 
 
 def _form_of(page: _Page, sent_to: str, typed: Typed) -> str | None:
-    """Return the key of the form on the page that is posted to the address `sent_to`. If there are several, prefer the
-    one with the button that was pressed, and then the one with most of the typed fields."""
+    """Return the key of the form on the page that is posted to the path `sent_to`. If there are several, prefer the one
+    with the button that was pressed, and then the one with most of the typed fields."""
     pressed, names = set(typed), {name for name, _ in typed}
     scores: dict[str, int] = defaultdict(int)
     for key, form in page.forms.items():

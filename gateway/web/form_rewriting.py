@@ -1,5 +1,5 @@
-"""Adds to the HTML of every form: a mark of the answers that it shows, and buttons that show the page in another
-language without losing what was typed."""
+"""Rewrites the HTML of every form. It adds a checksum of the answers that the form shows, and buttons that show the
+page in another language without losing what was typed."""
 
 from __future__ import annotations
 
@@ -54,14 +54,14 @@ def _forms(html: str) -> Iterator[_Form]:
 def marked(html: str) -> str:
     """Add a checksum of the answers to each form of a page, so that browsers do not restore outdated answers.
 
-    When somebody goes back, the browser may load the page again and then put the former texts into the fields. If an
+    When somebody goes back, the browser may load the page again and then put the previous texts into the fields. If an
     answer has changed since, the old text would replace the newer one. Browsers only restore a form that they recognise
     by its name (Firefox) or by the names of its first fields (Chromium, Safari). So both contain the checksum. The
     field with the checksum is disabled, so it is never sent.
     """
     parts, done = [], 0
     for form in _forms(html):
-        # leave out hidden fields: their keys and seals are different each time
+        # leave out hidden fields: their keys and encrypted values are different each time
         mark = f"shown-{zlib.crc32(_HIDDEN.sub('', form.content).encode()):08x}"
         parts += [html[done : form.start], f'<form name="{mark}"{form.attributes}>']
         parts.append(f'<input type="hidden" name="{mark}" disabled>')
@@ -71,7 +71,7 @@ def marked(html: str) -> str:
 
 def with_languages(html: str) -> str:
     """Replace the links to other languages by buttons of the page's longest form. They post what was typed, and the
-    page in the other language shows it again. This works without scripts, and keeps nothing on the device.
+    page in the other language shows it again. This works without scripts, and stores nothing on the device.
 
     On some pages the links stay, and only a script restores what was typed. One reason is a form that asks for a secret
     code, which must not be posted for this. The other reason is a form whose own first button has a value. Browsers

@@ -1,4 +1,4 @@
-"""How long a page of the kiosk waits for a touch, and which page then follows."""
+"""The idle timeout of the kiosk: how long a page waits for a touch, and which page then follows."""
 
 from __future__ import annotations
 

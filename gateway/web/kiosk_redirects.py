@@ -1,4 +1,5 @@
-"""Finds the page to which somebody at the kiosk goes next. It is always one of the kiosk's own."""
+"""Safe redirect targets at the kiosk: finds the page to which somebody goes next. It is always one of the kiosk's
+own."""
 
 from __future__ import annotations
 
@@ -14,14 +15,13 @@ Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
 
 
 def page_at_kiosk(address: str | None) -> str:
-    """Return the address unchanged if it is a page of the kiosk. Otherwise return the address of the kiosk's home
-    page."""
+    """Return the URL unchanged if it is a page of the kiosk. Otherwise return the URL of the kiosk's home page."""
     page = local_path(address)
     return page if page.startswith(FIRST_PAGE) and ".." not in page else FIRST_PAGE
 
 
 def sign_in_for(address: str) -> str:
-    """Return the address of the page on which people at the kiosk choose how to sign in. After the sign-in, they get to
+    """Return the URL of the page on which people at the kiosk choose how to sign in. After the sign-in, they get to
     `address`."""
     page = page_at_kiosk(address)
     return "/kiosk/sign-in" + ("" if page == FIRST_PAGE else f"?{urlencode({'next': page})}")

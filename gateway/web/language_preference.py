@@ -1,6 +1,7 @@
-"""Saves the language that a person chooses on a page. Messages about their account and their cases use this language.
+"""Saves the language preference that a person chooses on a page. Messages about their account and their cases use this
+language.
 
-It is saved when it is chosen, so other pages need no call for it. A choice from before the sign-in is valid for ten
+It is saved when it is chosen, so other pages need no RPC for it. A choice from before the sign-in is valid for ten
 minutes, and so is one that could not be saved at once. A browser may still have a choice from a release that did not
 save languages: it is used until the account has one.
 """
@@ -28,7 +29,7 @@ log = logging.getLogger(__name__)
 async def keep_language(request: Request, place: Place, visitor: Visitor) -> None:
     asked = _asked(request)
     chosen = asked or _kept(request, place, visitor)
-    # a choice of this moment is always saved. What this process knows of the account may be half a minute old, and
+    # a choice of this moment is always saved. What this process has cached of the account may be half a minute old, and
     # another process may have saved a choice since then
     is_known = asked is None and chosen == visitor.locale and visitor.has_chosen_language
     if chosen is None or is_known or visitor.actor.act is not None:

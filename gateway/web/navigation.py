@@ -23,13 +23,13 @@ _WORK: Final = (
     ({"operator"}, "/operator/texts", "texts.title"),
     ({"auditor"}, "/auditor/", "auditor.title"),
 )
-"""The work pages of staff, each with the roles that it is for, its address, and the key of its title. After signing in,
+"""The work pages of staff, each with the roles that it is for, its path, and the key of its title. After signing in,
 staff see the first page for their roles. Somebody who is both officer and clerk begins with the worklist, because its
 cases have time limits."""
 _OWN: Final = (("/cases", "cases.title"), ("/inbox", "inbox.title"))
 
 Entry = tuple[str, str]
-"""A link in the navigation: its address, and the key of its title in the catalogues."""
+"""A link in the navigation: its path, and the key of its title in the catalogues."""
 
 
 def start_of(actor: Actor, *, has_hall: bool) -> str:
@@ -51,15 +51,15 @@ def entries(place: Place, visitor: Visitor | None, *, is_acting: bool, has_hall:
 
 
 def entry_of(page: str, shown: list[Entry]) -> str | None:
-    """Return the address of the navigation link that is marked on this page. If the page is below several of the linked
-    ones, it is the longest address. Links to home pages are only marked on these pages themselves."""
+    """Return the path of the navigation link that is highlighted on this page. If the page is below several of the
+    linked ones, it is the longest path. Links to home pages are only highlighted on these pages themselves."""
     first = {"/", *(address for address, key in shown if key == "home.link")}
     above = [each for each, _ in shown if page == each or (each not in first and _is_below(page, each))]
     return max(above, key=len, default=None)
 
 
 def guide_at(place: Place, visitor: Visitor | None) -> str:
-    """Return the address of the guide for staff. It is empty for people who do not work on cases."""
+    """Return the path of the guide for staff. It is empty for people who do not work on cases."""
     if place in (HALL_PLACE, VISIT_PLACE):
         return f"{HALL_PLACE.base}{GUIDE}" if visitor else ""
     is_staff = place is WEB_PLACE and visitor is not None and not _AT_CASES.isdisjoint(visitor.actor.roles)

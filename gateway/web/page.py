@@ -1,4 +1,5 @@
-"""The object `Page`: a request for a page, with the visitor's language and who is signed in."""
+"""`Page`, the request context of every page: the visitor's language and who is signed in, with helpers for RPCs, posted
+forms and rendering."""
 
 from __future__ import annotations
 
@@ -67,7 +68,7 @@ class ActingOver(Exception):
 
 
 class SignInNeeded(Exception):
-    """The page needs a sign-in. The argument is the address to which the sign-in leads back."""
+    """The page needs a sign-in. The argument is the URL to which the sign-in leads back."""
 
 
 def text_in(posted: FormData, name: str) -> str:
@@ -95,13 +96,13 @@ class Page:
         self.cookies: Cookies = request.app.state.cookies
         self.say = CATALOGUES[self._language()]
         self.unread: int | None = None
-        """How many entries of the inbox have unread news, or `None` if this page has not asked for the number
+        """How many entries of the inbox have unread messages, or `None` if this page has not asked for the number
         (`gateway.web.unread_badge`)."""
         self.unsent: Unsent | None = None
         """A form that could not be sent, for example because the session had ended. This page fills it in again."""
         self.is_unseen = False
-        """Whether the answer to a question is ignored, because nobody can have read the question yet. The page asks
-        again, and says why."""
+        """Whether a confirmation is ignored, because nobody can have read its question yet. The page asks again, and
+        says why."""
         self._is_of_another = False
         self.told_of_files: list[dict[str, str]] = []
         """What became of each file that was uploaded with this post: whether it was accepted, or what was wrong
@@ -141,7 +142,7 @@ class Page:
 
     @property
     def actor(self) -> Actor:
-        """Return the person in whose name calls about cases are made. This is the visitor, or the person for whom they
+        """Return the person in whose name RPCs about cases are made. This is the visitor, or the person for whom they
         act."""
         return self.acting.actor if self.acting else self.signed_in.actor
 
@@ -196,10 +197,10 @@ class Page:
         posted: Mapping[str, str] | Sequence[tuple[str, str]] | None = None,
         **values: Any,
     ) -> Response:
-        """Answer with a page that is made from a template and its `values`.
+        """Render a page from a template and its `values`.
 
-        `posted` has fields of the request that must not be in an address, such as a code. The links to other languages
-        post them again. Use pairs if a name occurs more than once.
+        `posted` has fields of the request that must not be in a URL, such as a code. The links to other languages post
+        them again. Use pairs if a name occurs more than once.
         """
         zone: ZoneInfo = self.request.app.state.zone
         settings: GatewaySettings = self.request.app.state.settings
@@ -309,7 +310,7 @@ class Page:
         """Return how many seconds after the last touch this page ends a kiosk's session, since many people leave
         without ending it. Return 0 if the page never does.
 
-        The page of an error does not know who is signed in, so it ends any session.
+        The error page does not know who is signed in, so it ends any session.
         """
         if self.place is not KIOSK_PLACE or (self.visitor is None and status < 400 and self._is_untouched_kiosk):
             return 0
@@ -328,7 +329,7 @@ class Page:
         """Return whether this is the kiosk's home page, and the browser has no data of a person, so that the next
         person may find it like this.
 
-        This page never reloads itself. If the network was away at that moment, the browser's own error page would stay
+        This page never reloads itself. If the network was down at that moment, the browser's own error page would stay
         on the screen.
         """
         is_start = self.address == KIOSK_PLACE.start
@@ -344,15 +345,15 @@ class Page:
         return next((tag for tag in asked if tag and is_language(tag)), None)
 
     def _address_with(self, choice: str, chosen: str) -> str:
-        """Return a link to this page with another language or text size (`choice`). A page that answered a post links
-        to the page of its form."""
+        """Return a link to this page with another language or text size (`choice`). The response to a post links to the
+        page of its form."""
         query = [pair for pair in parse_qsl(self.request.url.query) if pair[0] not in ("lang", TEXT_PARAMETER)]
         return f"?{urlencode([*query, (choice, chosen)])}"
 
 
 async def get_page(request: Request) -> Page:
     page = await _get_page(request)
-    # the page of an error uses it
+    # the error page uses it
     request.state.page = page
     if request.method == "GET":
         page.unsent = form_recovery.sent_back(request, page.visitor.actor if page.visitor else None)
@@ -365,8 +366,8 @@ async def get_page(request: Request) -> Page:
 
 
 async def get_waiting_page(request: Request) -> Page:
-    """Return the `Page` for a request that a page in the browser makes by itself, for example to look for news. It does
-    not prolong the session, since nobody has done anything."""
+    """Return the `Page` for a request that a page in the browser makes by itself, for example to poll for updates. It
+    does not prolong the session, since nobody has done anything."""
     return await _get_page(request, is_idle=True)
 
 

@@ -1,4 +1,5 @@
-"""Keeps choices in the browser that could not be saved with the account, so that the next page saves them."""
+"""Pending preferences: choices that could not be saved with the account are stored in a cookie, so that the next page
+saves them."""
 
 from __future__ import annotations
 
@@ -11,7 +12,7 @@ LONGEST: Final = 2.0
 
 
 def keep_for_next_page(request: Request, cookie: str, choice: str) -> None:
-    """Let this request's answer set a cookie with a choice that could not be saved."""
+    """Let this request's response set a cookie with a choice that could not be saved."""
     request.state.unsaved = kept_for_next_page(request) | {cookie: choice}
 
 

@@ -1,4 +1,4 @@
-"""The ticket in the QR code beside the documents at a kiosk, with which a phone can photograph them.
+"""The upload token (ticket) in the QR code beside the documents at a kiosk, with which a phone can photograph them.
 
 A ticket is encrypted. It names the session at the kiosk, a draft or case, and its documents.
 `gateway.pages.documents.phone_upload` accepts pictures with it as long as the session lives. Tickets are not stored
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from gateway.web.page import Page
 
 _TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint"}
-"""The places to which pictures can belong (draft, case or joint case). Each has the name by which `cases` knows it."""
+"""The targets to which pictures can belong (draft, case or joint case). Each has the name by which `cases` knows it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,8 +49,8 @@ class Ticket:
 
 @dataclass(frozen=True, slots=True)
 class PhoneCode:
-    """The QR code beside the documents on the kiosk's page. The page's script sends `ticket` again and again to ask for
-    a new `mark`. If that differs from the one here, there are new pictures."""
+    """The QR code beside the documents on the kiosk's page. The page's script polls with `ticket` for a new checksum,
+    `mark`. If that differs from the one here, there are new pictures."""
 
     qr: str
     ticket: str
@@ -67,7 +67,7 @@ def code_for(page: Page, target: Mapping[str, str], documents: Sequence[Mapping[
     ticket = Ticket(page.signed_in.secret, {_TARGETS[place]: name}, papers)
     state = page.request.app.state
     sealed = ticket.sealed(state.ticket_seal)
-    # browsers never send the part of an address after the `#`
+    # browsers never send the fragment of a URL
     qr = drawn(f"{state.settings.base_url}/bring#{sealed}")
     return PhoneCode(qr, sealed, mark_of(documents, papers))
 

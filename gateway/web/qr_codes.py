@@ -1,4 +1,4 @@
-"""QR codes as SVG, in the size of their place on the page."""
+"""QR codes as SVG, which scale to their container on the page."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ and then no scanner could read the code."""
 
 
 def drawn(address: str) -> str:
-    """Return the QR code of an address as an SVG element for the HTML of a page."""
+    """Return the QR code of a URL as an SVG element for the HTML of a page."""
     return str(
         _code_of(address).svg_inline(border=4, omitsize=True, svgclass="oh-qr__svg", lineclass=None, light=GROUND)
     )
 
 
 def picture_of(address: str) -> bytes:
-    """Return the QR code of an address as an SVG file."""
+    """Return the QR code of a URL as an SVG file."""
     file = BytesIO()
     _code_of(address).save(file, kind="svg", border=4, omitsize=True, svgclass=None, lineclass=None, light=GROUND)
     return file.getvalue()

@@ -1,4 +1,5 @@
-"""Finds the page to which a visitor goes next, or comes back to. It is always one of our own."""
+"""Safe redirect targets (protection against open redirects): finds the page to which a visitor goes next, or comes back
+to. It is always one of our own."""
 
 from __future__ import annotations
 
@@ -32,7 +33,7 @@ LOCAL_PATHS = (
 
 
 def local_path(address: str | None) -> str:
-    """Return the address if it leads to one of our own pages, and otherwise the home page. So a link can never make us
+    """Return the URL if it leads to one of our own pages, and otherwise the home page. So a link can never make us
     redirect to another site (open redirect)."""
     if not address or not address.isprintable() or "\\" in address:
         return "/"
@@ -41,8 +42,8 @@ def local_path(address: str | None) -> str:
 
 
 def page_of(request: Request) -> str:
-    """Return the address of the page from which a request comes. For a GET, it is the requested address. For a post, it
-    is the page with the form, as the browser names it, since the address of a post may not be a page."""
+    """Return the URL of the page from which a request comes. For a GET, it is the requested URL. For a post, it is the
+    page with the form, as the browser names it, since the URL of a post may not be a page."""
     if request.method in ("GET", "HEAD"):
         return request.url.path + (f"?{request.url.query}" if request.url.query else "")
     page = local_path(came_from(request))

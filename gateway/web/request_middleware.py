@@ -1,5 +1,5 @@
-"""Middleware for every request. It adds a correlation id, a trace, a line in the log and metrics, and makes sure that
-there is always an answer."""
+"""Middleware for every request. It adds a correlation id, a trace, a log line and metrics, and makes sure that there is
+always a response."""
 
 from __future__ import annotations
 
@@ -88,7 +88,7 @@ class RequestContext:
 
 def _count_act(scope: Scope, channel: str | None, status: int, seconds: float) -> None:
     route = getattr(scope.get("route"), "path", None)
-    # monitors send HEAD, and a request without a route is for a file, or for an address that does not exist
+    # monitors send HEAD, and a request without a route is for a static file, or for a path that does not exist
     if route is not None and scope["method"] != "HEAD":
         action_metrics.count(
             scope["method"], route, channel or action_metrics.channel_of(scope["path"]), status, seconds
@@ -96,7 +96,7 @@ def _count_act(scope: Scope, channel: str | None, status: int, seconds: float) -
 
 
 def _account(scope: Scope, status: int, seconds: float) -> None:
-    # count by the route's template: addresses would make one metric for each case. Queries are not in the log either,
+    # count by the route's template: paths would make one time series for each case. Queries are not in the log either,
     # since they carry authorization codes
     route = getattr(scope.get("route"), "path", "-")
     metrics.requests.labels(scope["method"], route, str(status)).inc()
@@ -105,8 +105,8 @@ def _account(scope: Scope, status: int, seconds: float) -> None:
 
 
 class Chosen:
-    """Middleware that saves the language and the text size in the address of a request as cookies, if the answer is a
-    redirect. Otherwise they would be lost, since the address of the next page does not have them."""
+    """Middleware that saves the language and the text size in the query of a request as cookies, if the response is a
+    redirect. Otherwise they would be lost, since the URL of the next page does not have them."""
 
     def __init__(self, app: ASGIApp, cookies: Cookies) -> None:
         self._app = app
@@ -130,8 +130,8 @@ class Chosen:
 
 
 def _chosen(request: Request) -> list[tuple[str, str, int]]:
-    """Return cookies for the language and the text size that the address of a request has. Each is a name, a value, and
-    how many seconds it is kept."""
+    """Return cookies for the language and the text size that the URL of a request has. Each is a name, a value, and its
+    lifetime in seconds."""
     is_back = request.query_params.get(form_recovery.PARAMETER) == form_recovery.BACK
     if not (is_back or request.method == "GET"):
         return []
@@ -158,11 +158,11 @@ class SharedLinks:
 
 
 class BackToForm:
-    """Middleware that brings people back to a form that could not be sent, with what they have typed. The address of a
+    """Middleware that brings people back to a form that could not be sent, with what they have typed. The URL of a
     request names the unsent form, and this class adds the name to all redirects until the form's page is reached.
 
-    The page of an error also has a button that leads back to the form. It posts what was typed to the form's own page.
-    This class turns the post into a GET for the page, so that it only shows the form and files nothing.
+    The error page also has a button that leads back to the form. It posts what was typed to the form's own page. This
+    class turns the post into a GET for the page, so that it only shows the form and files nothing.
     """
 
     def __init__(self, app: ASGIApp) -> None:
@@ -191,8 +191,8 @@ class BackToForm:
 
 
 class FaultBarrier:
-    """Middleware that catches every error that nothing else has caught. The log has the whole error, and the answer
-    shows nothing of it."""
+    """Middleware that catches every unhandled exception. The log has the whole error, and the response shows nothing of
+    it."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app

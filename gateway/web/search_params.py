@@ -1,6 +1,6 @@
-"""Reads what people type or paste into a search or a filter, from the address of its page.
+"""The type of query parameters for what people type or paste into a search or a filter.
 
-A text is never too long for the page: the page of an error would have no field in which people could correct it.
+A text is never too long for the page: the error page would have no field in which people could correct it.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from typing import Annotated, Final
 from pydantic import AfterValidator
 
 MOST_SEARCHED: Final = 200
-"""The most characters of a search text. The services ignore everything after them."""
+"""The maximum length of a search text. The services ignore everything after them."""
 
 
 def _shortened(text: str) -> str:

@@ -1,4 +1,5 @@
-"""Serves style sheets, scripts and drawings as files that browsers may keep."""
+"""Static files (style sheets, scripts and drawings), with versioned URLs for cache busting and `Cache-Control`
+headers."""
 
 from __future__ import annotations
 
@@ -13,12 +14,13 @@ from starlette.types import ASGIApp, Scope
 from gateway.web.templates import STATIC, version_of
 
 FOR_A_YEAR = "public, max-age=31536000, immutable"
-"""For a file whose link contains its version (`kept` in `gateway/web/templates.py`). A changed file gets a new
-address, so browsers may keep these files forever."""
+"""For a file whose URL contains its version (`static_url` in `gateway/web/templates.py`). A changed file gets a new
+URL, so browsers may cache these files forever."""
 FOR_A_DAY = "public, max-age=86400"
 ASK_AGAIN = "no-cache"
-"""For a file that was asked for by another version: a page of the former release is still open, or a page of the next
-release has asked this gateway during an upgrade. If browsers kept the answer, it would spoil all later pages."""
+"""For a file that was requested with another version: a page of the previous release is still open, or a page of the
+next release has reached this gateway during an upgrade. If browsers cached the response, it would break all later
+pages."""
 
 _VERSIONED = (".css", ".js")
 
@@ -40,7 +42,7 @@ class _Files(StaticFiles):
         if scope.get("asked_version") == version_of(file):
             response.headers["Cache-Control"] = FOR_A_YEAR
         else:
-            # the former release had the version behind a question mark
+            # the previous release had the version in the query string
             is_another = "asked_version" in scope or scope["query_string"] or file.endswith(_VERSIONED)
             response.headers["Cache-Control"] = ASK_AGAIN if is_another else FOR_A_DAY
         return response
@@ -49,7 +51,7 @@ class _Files(StaticFiles):
 def files() -> ASGIApp:
     """Return an application that serves the static files, compressed, since they are most of what a first visit loads.
 
-    Pages are not compressed: somebody who can add words to a page and measure its length could guess what else is on
-    it.
+    Pages are not compressed: somebody who can add words to a page and measure its length could guess what else is on it
+    (BREACH).
     """
     return GZipMiddleware(_Files(directory=STATIC))

@@ -1,4 +1,4 @@
-"""The Jinja templates, compiled for each language, and the addresses of the files that they link."""
+"""The Jinja templates, compiled for each language, and the versioned URLs of the static files that they link."""
 
 from __future__ import annotations
 
@@ -34,36 +34,36 @@ STYLE_SHEET = STATIC / "build" / "onehall.css"
 
 @cache
 def version_of(file: str) -> str:
-    """Return a hash for the file's address. All scripts have the same one, because they import each other."""
+    """Return a content hash for the file's URL (cache busting). All scripts have the same one, because they import each
+    other."""
     files = sorted(STATIC.rglob("*.js")) if file.endswith(".js") else [STATIC / file]
     content = b"".join(each.read_bytes() for each in files if each.exists())
     return hashlib.sha256(content).hexdigest()[:12] if content else "unbuilt"
 
 
 def kept(file: str) -> str:
-    """Return the address of a file in `static` under which browsers may keep it forever.
+    """Return the URL of a file in `static` under which browsers may cache it forever.
 
     The version is part of the path, so it also applies to what a script imports. During an upgrade, two versions of the
-    gateway answer, and each lets browsers keep only its own files (`gateway/web/static_files.py`).
+    gateway respond, and each lets browsers cache only its own files (`gateway/web/static_files.py`).
     """
     return f"/static/v-{version_of(file)}/{file}"
 
 
 def built(file: str) -> str:
-    """Return the address of a style sheet or script that `gateway/styles/build.py` creates."""
+    """Return the URL of a style sheet or script that `gateway/styles/build.py` creates."""
     return kept(f"build/{file}")
 
 
 def style(name: str) -> str:
-    """Return the address of a style sheet by its name. The styles that only some pages need are in sheets of their
-    own."""
+    """Return the URL of a style sheet by its name. The styles that only some pages need are in sheets of their own."""
     return built(f"{name}.css")
 
 
 STYLE_SHEET_ADDRESS: Final = style("onehall")
 
 _SCRIPT: Final = re.compile(r'(?<=src=")/static/([\w/.-]+\.js)(?=")')
-"""Matches the address of a script in a template."""
+"""Matches the URL of a script in a template."""
 
 _SPECIAL: Final = re.compile("[&<>'\"]")
 """Matches each character that `escape` replaces."""
@@ -88,8 +88,8 @@ def picture(name: str, size: int = 56) -> Markup:
 
 
 def pressable(text: object, place: str = "") -> Markup:
-    """Return what a department has written, with links for the web addresses and telephone numbers in it. At a kiosk
-    they stay text, since a link would lead out of it."""
+    """Return what a department has written, with links for the URLs and telephone numbers in it. At a kiosk they stay
+    text, since a link would lead out of it."""
     if place == KIOSK_PLACE.name:
         return escape(text)
     link = Markup('<a class="govuk-link" href="{}" rel="noopener noreferrer">{}</a>')
@@ -98,7 +98,7 @@ def pressable(text: object, place: str = "") -> Markup:
 
 @cache
 def dial(phone: str) -> str:
-    """Return the address that lets a phone call this number. It dials an extension after somebody has answered."""
+    """Return the `tel:` URL that lets a phone call this number. It dials an extension after somebody has answered."""
     found = telephone(phone)
     if found is None or not found.extension:
         return f"tel:{phone.replace(' ', '')}"
@@ -114,7 +114,7 @@ def whose(case: Mapping[str, Any], is_masked: bool = False) -> str:
 
 def receipt_of(entry: Mapping[str, Any]) -> str:
     """Return which receipt belongs to an entry in the history of a case: `handed-in` for documents on paper,
-    `handed-over` for a result, or an empty text."""
+    `handed-over` for a result, or an empty string."""
     details = entry.get("details") or {}
     if entry.get("is_undone"):
         return ""
@@ -124,7 +124,7 @@ def receipt_of(entry: Mapping[str, Any]) -> str:
 
 
 class Scripts(Extension):
-    """A Jinja extension that adds the version to the addresses of scripts."""
+    """A Jinja extension that adds the version to the URLs of scripts."""
 
     def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
         return _SCRIPT.sub(lambda found: kept(found[1]), source)
@@ -148,8 +148,8 @@ class _Written(NodeTransformer):
         return nodes.Const(function(*fixed), lineno=node.lineno) if function and is_fixed else node
 
     def visit_Output(self, node: nodes.Output) -> nodes.Node:  # noqa: N802 Jinja's name
-        """Give `{{ "checked" if chosen }}` an `else` with an empty text. Without it, Jinja would create an `Undefined`
-        object each time the condition is false."""
+        """Give `{{ "checked" if chosen }}` an `else` with an empty string. Without it, Jinja would create an
+        `Undefined` object each time the condition is false."""
         self.generic_visit(node)
         for each in node.nodes:
             if isinstance(each, nodes.CondExpr) and each.expr2 is None:
@@ -163,7 +163,7 @@ class _Context(Context):
     def call(self, function: Callable[..., Any], /, *arguments: Any, **named: Any) -> Any:
         """Call a function from a template.
 
-        Jinja would first look whether the function wants to know the context, which takes longer than most of our
+        Jinja would first check whether the function wants to know the context, which takes longer than most of our
         functions. None of them does.
         """
         named.pop("_block_vars", None)
@@ -179,15 +179,15 @@ class _Environment(Environment):
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """Return the global names of a template as a plain dictionary.
 
-        Jinja's own layered mapping would be searched anew for every page and every import in it. That took an eighth of
-        the time for a page. No names are added after a template was loaded.
+        Jinja's own layered mapping would be searched again for every page and every import in it. That took an eighth
+        of the time for a page. No names are added after a template was loaded.
         """
         return {**self.globals, **(d or {})}
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         """Return `obj.attribute`, or `obj["attribute"]` for a dictionary.
 
-        Services answer with dictionaries. Jinja would look for an attribute first, and its exception takes longer than
+        Services respond with dictionaries. Jinja would look for an attribute first, and its exception takes longer than
         everything else here.
         """
         if type(obj) is dict and attribute not in _OF_DICTIONARIES:

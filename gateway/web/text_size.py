@@ -51,7 +51,7 @@ async def keep_text_size(request: Request, place: Place, visitor: Visitor) -> No
     chosen = asked or _kept(request, CHOSEN_TEXT_SIZE)
     if chosen is None and visitor.large_text is None:
         chosen = _kept(request, TEXT_SIZE)
-    # a choice of this moment is always saved, as with languages (`chosen_language`)
+    # a choice of this moment is always saved, as with languages (`language_preference`)
     is_known = asked is None and (chosen == LARGE) == visitor.large_text
     if chosen is None or is_known or not place.is_own_device or visitor.actor.act is not None:
         return

@@ -1,8 +1,8 @@
-"""Counts the entries of the inbox with news that the visitor has not read yet. The navigation of every page shows this
-number.
+"""The unread badge: counts the threads of the inbox with messages that the visitor has not read yet. The navigation of
+every page shows this number.
 
-A page may make only two calls of services. So only pages that need fewer calls ask for the number, and the browser
-remembers it in a cookie for all others.
+A page may make only two RPCs. So only pages that need fewer request the number, and the browser caches it in a cookie
+for all others.
 """
 
 from __future__ import annotations
@@ -23,8 +23,7 @@ if TYPE_CHECKING:
     from gateway.web.page import Page
 
 LONGEST: Final = 2.0
-"""The most seconds for which a page waits for the number of unread matters. After that, it opens without a new
-number."""
+"""How many seconds a page waits at most for the number of unread threads. After that, it opens without a new number."""
 
 FRESH_SECONDS: Final = 30
 """For how many seconds pages use the number that the browser remembers. Only the inbox always asks for a new one."""
@@ -36,8 +35,8 @@ _LIKE_OURS: Final = re.compile(r"[0-9]{1,11}")
 
 
 async def count(page: Page) -> None:
-    """Ask `notify` how many matters have unread news, unless the browser still has a recent number. If `notify` does
-    not answer, the page is shown without a new one."""
+    """Ask `notify` how many threads have unread messages, unless the browser still has a recent number. If `notify`
+    does not respond, the page is shown without a new one."""
     if page.visitor is None or page.place not in (WEB_PLACE, APP_PLACE):
         return
     if 0 <= clock.timestamp() - _remembered(page)[1] < FRESH_SECONDS:
@@ -50,7 +49,7 @@ async def count(page: Page) -> None:
 
 
 def known(page: Page) -> int:
-    """Return the number of unread matters for the navigation. It is the one that this page has asked for, or else the
+    """Return the number of unread threads for the navigation. It is the one that this page has asked for, or else the
     one that the browser remembers."""
     if page.visitor is None:
         return 0
@@ -60,7 +59,7 @@ def known(page: Page) -> int:
 
 
 def _remembered(page: Page) -> tuple[int, int]:
-    """Return the number of unread matters that the browser remembers, and when `notify` was asked for it, in seconds
+    """Return the number of unread threads that the browser remembers, and when `notify` was asked for it, in seconds
     since 1970. Both are 0 if the browser has none."""
     account, *numbers = (page.cookies.read(page.request, UNREAD) or "").rsplit("-", 2)
     is_own = page.visitor is not None and account == page.visitor.account[:_OF_ACCOUNT]

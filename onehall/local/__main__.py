@@ -144,10 +144,10 @@ def status(platform: Platform) -> None:
     rows, healthy = table(platform)
     tell(rows)
     for note in notes(platform):
-        # print the notes to standard error, because programs read the table from standard output
+        # print the notes to standard error, because scripts read the table from standard output
         click.echo(note, err=True)
     if sys.stdout.isatty():
-        # print this only for people at a terminal, because programs read the table
+        # print this only for people at a terminal, because scripts read the table
         tell(f"\n{for_departments(platform)}{for_case_systems()}")
     sys.exit(0 if healthy else 1)
 
@@ -243,7 +243,7 @@ def backup(platform: Platform, folder: Path) -> None:
 def restore(platform: Platform, folder: Path) -> None:
     """Replace this platform's data by a backup.
 
-    The present data is kept in a folder beside it.
+    The current data is kept in a folder beside it.
     """
     moment, aside = put_back(platform, folder)
     lost = say(

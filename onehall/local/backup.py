@@ -93,7 +93,7 @@ def _copy_databases(platform: Platform, copy: Path) -> None:
 
 def put_back(platform: Platform, folder: Path) -> tuple[str, Path | None]:
     """Restore a backup into a platform that does not run. Return the time of the backup, and the folder to which the
-    platform's present data was moved, or None if it had none."""
+    platform's current data was moved, or None if it had none."""
     _require_own_databases(platform)
     note = _read_note(folder)
     if platform.is_running():
@@ -121,8 +121,8 @@ def put_back(platform: Platform, folder: Path) -> tuple[str, Path | None]:
                 with phase(FILES_COMPARED):
                     file_backup.remove_unnamed(state.files, *_administration(platform))
     except BaseException:
-        # the disk may be full, for example. Bring the former data back, because otherwise the next start would create
-        # new, empty databases
+        # the disk may be full, for example. Roll back to the previous data, because otherwise the next start would
+        # create new, empty databases
         _take_back(platform, aside)
         raise
     return str(note["moment"]), aside
@@ -134,7 +134,7 @@ def _replaced(platform: Platform) -> tuple[Path, ...]:
 
 
 def _put_aside(platform: Platform) -> Path | None:
-    """Move the platform's present data to a folder beside it, and return this folder. So nothing is lost if the wrong
+    """Move the platform's current data to a folder beside it, and return this folder. So nothing is lost if the wrong
     backup is restored. Return None if there is no data."""
     state = platform.state
     there = [path for path in _replaced(platform) if path.exists()]
@@ -161,7 +161,7 @@ def _take_back(platform: Platform, aside: Path | None) -> None:
 
 def _find_secrets(platform: Platform, folder: Path, digest: str) -> Path:
     """Return the file with the secrets that the databases of this backup need. It is searched in the backup and in the
-    platform's present state, because people may keep the secrets apart from the backup."""
+    platform's current state, because people may keep the secrets apart from the backup."""
     there = folder / SECRETS / platform.state.secrets.name
     for path in (there, platform.state.secrets):
         if path.exists() and _digest(path) == digest:

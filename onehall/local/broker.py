@@ -24,16 +24,16 @@ from onehall.local.state import State
 
 CHANNELS = "channel_max = 1024"
 """The broker's setting for how many channels one connection may have. The process that sends webhooks needs one for
-each address to which it sends. The other processes need only a few."""
+each URL to which it sends. The other processes need only a few."""
 
 MESSAGE = f"max_message_size = {MESSAGE_BYTES}"
 
 PATIENCE = f"consumer_timeout = {ACKNOWLEDGE_SECONDS * 1000}"
-"""The broker's setting for how many milliseconds a program may take to acknowledge a message."""
+"""The broker's setting for how many milliseconds a consumer may take to acknowledge a message."""
 
 ERLANG = [
     "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
-    # let threads without work sleep at once. By default they keep looking for work, which takes processor time from the
+    # let threads without work sleep at once. By default they busy-wait for work, which takes processor time from the
     # other processes
     "+sbwt none +sbwtdcpu none +sbwtdio none",
     # the write-ahead log of quorum queues is also kept in memory, and its default of 512 MiB is too much for a small
@@ -46,10 +46,9 @@ _BETWEEN_PARTS = re.compile(r'"\s+"')
 
 PLUGINS = ("rabbitmq_auth_backend_oauth2", "rabbitmq_management")
 
-# Departments sign in with tokens of our provider, and the broker checks them with the provider's public keys. The
-# address of the keys must be set here, because rabbitmq.conf accepts only https addresses, and this one is http on this
-# machine. The broker can start before the provider: it gets the keys only when a token was signed with a key that it
-# does not know.
+# Departments sign in with tokens of our provider, and the broker checks them with the provider's public keys. The JWKS
+# URL must be set here, because rabbitmq.conf accepts only https URLs, and this one is http on this machine. The broker
+# can start before the provider: it gets the keys only when a token was signed with a key that it does not know.
 ADVANCED = """[
   {{rabbit, [{{auth_backends, [rabbit_auth_backend_internal, rabbit_auth_backend_oauth2]}}]}},
   {{rabbitmq_auth_backend_oauth2, [
@@ -73,7 +72,7 @@ def create(state: State, ports: Mapping[str, int], secret: Mapping[str, str], ba
         PATIENCE,
         "management.tcp.ip = 127.0.0.1",
         f"management.tcp.port = {ports['broker-management']}",
-        # do not measure the rates of messages. We never read them, and of all figures they cost the broker the most
+        # do not measure the rates of messages. We never read them, and of all statistics they cost the broker the most
         # time
         "management.rates_mode = none",
         f"load_definitions = {folder / 'definitions.json'}",

@@ -1,4 +1,4 @@
-"""Finds the programs of RabbitMQ on this machine.
+"""Finds the binaries of RabbitMQ on this machine.
 
 `make setup` uses this module before any Python package is installed, so it needs only the standard library.
 """

@@ -1,4 +1,4 @@
-"""Prints what people read while a local platform starts and stops."""
+"""Console output and errors while a local platform starts and stops."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ Tell = Callable[[str], None]
 
 
 class Failure(Exception):
-    """Something went wrong that a person has to put right. The text is one line that says what to do.
+    """Something went wrong that a person has to fix. The text is one line that says what to do.
 
-    It has placeholders in braces for the `values`, so that `in_words` can look up its translation before they are
+    It has placeholders in braces for the `values`, so that `translated` can look up its translation before they are
     filled in.
     """
 

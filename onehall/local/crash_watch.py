@@ -1,4 +1,4 @@
-"""Reports processes that keep ending while `make run` uses the terminal. It prints nothing else."""
+"""Reports processes in a crash loop while `make run` uses the terminal. It prints nothing else."""
 
 from __future__ import annotations
 

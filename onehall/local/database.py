@@ -1,5 +1,5 @@
 """Starts the database server of a local platform. It is a PostgreSQL that runs as an ordinary process, with the
-programs of any PostgreSQL that is installed on this machine."""
+binaries of any PostgreSQL that is installed on this machine."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ def command(state: State, port: int) -> list[str]:
 
 
 def as_ordinary_user(state: State) -> list[str]:
-    """Return the words that must stand before a PostgreSQL command if we are root. They run it as another user, because
+    """Return the prefix that a PostgreSQL command needs if we are root. It runs the command as another user, because
     PostgreSQL refuses to run as root. If we are not root, the list is empty."""
     if os.getuid() != 0:
         return []

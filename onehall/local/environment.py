@@ -1,5 +1,5 @@
-"""Makes the environment variables for the processes of a local platform: generated secrets, addresses with their ports,
-and the settings that the user has given."""
+"""Makes the environment variables for the processes of a local platform: generated secrets, URLs with their ports, and
+the settings that the user has given."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from onehall.local.state import State
 
 HOST = "127.0.0.1"
 MANAGEMENT_PORT = 15672
-"""The port that RabbitMQ's management plugin uses unless it is told otherwise."""
+"""The port that RabbitMQ's management plugin uses by default."""
 
 SET_BY_YOU = (
     "AMQP_URI",
@@ -77,8 +77,8 @@ def is_ours(name: str) -> bool:
 
 
 def load_secrets(state: State) -> dict[str, str]:
-    """Return the secrets of this local platform, by their purpose. They are generated at the first start and then kept.
-    If a later release needs more secrets, only the new ones are generated."""
+    """Return the secrets of this local platform, by their purpose. They are generated at the first start and then
+    stored. If a later release needs more secrets, only the new ones are generated."""
     known: dict[str, str] = json.loads(state.secrets.read_text()) if state.secrets.exists() else {}
     accounts = ("broker", "database", "supervisor", *SERVICES)
     at_broker = map(broker_password, broker_accounts.NAMES)
@@ -102,7 +102,7 @@ def uses_private_broker(given: Mapping[str, str]) -> bool:
 
 def private_databases(given: Mapping[str, str]) -> tuple[str, ...]:
     """Return the services whose databases are on the server that the local platform starts itself. For all others, the
-    user has given a database address."""
+    user has given a database URL."""
     return tuple(service for service in SERVICES if f"ONEHALL_{service.upper()}_DATABASE_URL" not in given)
 
 
@@ -156,9 +156,9 @@ def make_environment(
         "ONEHALL_PLACE_NAME": _PLACE,
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
-        # the address of the demo's registers of evidence, which `onehall demo seed` saves in the database
+        # the URL of the demo's registers of evidence, which `onehall demo seed` saves in the database
         "ONEHALL_DEMO_REGISTERS_URL": f"http://{HOST}:{ports['registry']}",
-        # the address of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects
+        # the URL of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects
         "ONEHALL_DEMO_LOGINS_URL": f"http://{HOST}:{ports['logins']}",
         "ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS,
         "ONEHALL_SEAL_URL": f"http://{HOST}:{ports['seals']}",
@@ -176,18 +176,18 @@ def make_environment(
 def broker_account(
     account: str, ports: Mapping[str, int], secret: Mapping[str, str], given: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return the variables with the broker's addresses, which contain the account of one process. If the user has given
-    a broker of their own, this is empty, and all processes use the account in its address."""
+    """Return the variables with the broker's URLs, which contain the account of one process. If the user has given a
+    broker of their own, this is empty, and all processes use the account in its URL."""
     return {} if "AMQP_URI" in given else _addresses(account, secret[broker_password(account)], ports)
 
 
 def _broker_addresses(ports: Mapping[str, int], secret: Mapping[str, str], given: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables with the broker's addresses for the tests and for the person who runs the local platform.
-    They contain an account that may do everything.
+    """Return the variables with the broker's URLs for the tests and for the person who runs the local platform. They
+    contain an account that may do everything.
 
-    The address for a department's program contains no account, because such a program signs in with a token. But if the
-    user has given a broker of their own, it may not accept our tokens. Then a department's program uses the account in
-    that broker's address.
+    The URL for a department's client contains no account, because such a client signs in with a token. But if the user
+    has given a broker of their own, it may not accept our tokens. Then a department's client uses the account in that
+    broker's URL.
     """
     if "AMQP_URI" in given:
         uri = given["AMQP_URI"]
@@ -205,7 +205,7 @@ def _addresses(user: str, password: str, ports: Mapping[str, int]) -> dict[str, 
 
 
 def _management_url(uri: str) -> str:
-    """Return the address of the broker's management plugin. It has the host and the account of `uri`, and the plugin's
+    """Return the URL of the broker's management plugin. It has the host and the account of `uri`, and the plugin's
     usual port.
 
     If your broker's plugin is elsewhere, set `ONEHALL_BROKER_MANAGEMENT_URL`.

@@ -1,7 +1,7 @@
-"""Copies the files that people have handed in, while the platform is used, and compares them with the databases.
+"""Backs up the uploaded files while the platform is in use, and compares them with the databases.
 
-The files of the store are in folders that have their ids as names. A file is never changed, but people hand in new ones
-and take others back at any time.
+The files of the store are in folders that have their ids as names. A file is never changed, but people upload new ones
+and delete others at any time.
 """
 
 from __future__ import annotations

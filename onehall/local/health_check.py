@@ -1,4 +1,4 @@
-"""Checks whether the processes of a local platform answer over HTTP, and whether ports are free."""
+"""Health checks of a local platform: whether its processes respond over HTTP, and whether ports are free."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def answers(port: int, path: str) -> bool:
 
 
 def answer(port: int, path: str) -> int | None:
-    """Ask for `path` at this port of this machine, and return the HTTP status. Return None if there is no answer."""
+    """Request `path` at this port of this machine, and return the HTTP status. Return None if there is no response."""
     return _ask(port, path)[0]
 
 

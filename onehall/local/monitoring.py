@@ -1,5 +1,5 @@
-"""Runs Prometheus and Alertmanager together with a local platform, with the same alerts as in production. They are
-started only if the setting ONEHALL_OBSERVE asks for them and they are installed."""
+"""Monitoring: runs Prometheus and Alertmanager together with a local platform, with the same alerts as in production.
+They are started only if the setting ONEHALL_OBSERVE asks for them and they are installed."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from onehall.local.state import ROOT, State
 OBSERVE = "ONEHALL_OBSERVE"
 RULES = ROOT / "deploy" / "prometheus"
 TO = "operator@onehall.example"
-"""The address to which alerts are sent by email. The local mail server stores them with all other emails."""
+"""The email address to which alerts are sent. The local mail server stores them with all other emails."""
 
 _SERVERS = ("prometheus", "prometheus-alertmanager")
 MISSING = "Prometheus does not run: `apt-get install prometheus prometheus-alertmanager`, then start the platform again"
@@ -71,7 +71,7 @@ def configuration(programs: Iterable[tuple[str, int]], alertmanager: int) -> dic
     ]
     return content | {
         "rule_files": [str(RULES / name) for name in content["rule_files"]],
-        # collect figures only from the platform's own processes, because the local broker runs without the plugin for
+        # scrape metrics only from the platform's own processes, because the local broker runs without the plugin for
         # them
         "scrape_configs": [{"job_name": "onehall", "static_configs": targets}],
         "alerting": {"alertmanagers": [{"static_configs": [{"targets": [f"127.0.0.1:{alertmanager}"]}]}]},

@@ -1,5 +1,5 @@
-"""Ends the processes of a local platform that still run after their supervisor was killed. They are found by things
-that only this platform's supervisor can have given them."""
+"""Ends the orphaned processes of a local platform, which still run after their supervisor was killed. They are found by
+things that only this platform's supervisor can have given them."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ def end(state: State) -> bool:
 def _of_supervisor(state: State) -> dict[str, list[psutil.Process]]:
     """Return the processes that a supervisor has started for this state folder, by the name of their program.
 
-    Supervisor puts the address of its own socket into the environment of each process, and the socket belongs to one
-    state folder.
+    Supervisor puts the URL of its own socket into the environment of each process, and the socket belongs to one state
+    folder.
     """
     address = f"unix://{state.supervisor_socket}"
     found: dict[str, list[psutil.Process]] = {}

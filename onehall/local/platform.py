@@ -48,9 +48,9 @@ class Platform:
     `port` is the port of the gateway, from which all other ports are calculated. `replicas` is how many processes of
     each service run.
 
-    `settings` are the user's settings. Without them, this program's own environment is used. If they contain the
-    address of a server, such as `AMQP_URI` or `ONEHALL_<SERVICE>_DATABASE_URL`, the platform uses that server and does
-    not start its own.
+    `settings` are the user's settings. Without them, this process's own environment is used. If they contain the URL of
+    a server, such as `AMQP_URI` or `ONEHALL_<SERVICE>_DATABASE_URL`, the platform uses that server and does not start
+    its own.
     """
 
     def __init__(
@@ -99,15 +99,15 @@ class Platform:
 
     @property
     def _operator(self) -> dict[str, str]:
-        """The variable with the broker's address for the command line, which has an account of its own there. The
-        address of the management plugin keeps the account that may do everything, so that the person who runs the
-        platform can open its pages."""
+        """The variable with the broker's URL for the command line, which has an account of its own there. The URL of
+        the management plugin keeps the account that may do everything, so that the person who runs the platform can
+        open its pages."""
         account = self._account("operator")
         return {name: account[name] for name in ("AMQP_URI",) if name in account}
 
     def _account(self, name: str) -> dict[str, str]:
-        """Return the variables with the broker's addresses for one process. They contain the account that this process
-        has at the broker. For programs without one, such as the database server, there are no variables."""
+        """Return the variables with the broker's URLs for one process. They contain the account that this process has
+        at the broker. For programs without one, such as the database server, there are no variables."""
         return broker_account(name, self.ports, self.secret, self._given) if name in broker_accounts.NAMES else {}
 
     @cached_property
@@ -320,7 +320,7 @@ class Platform:
 
     def _run(self, name: str, module: list[str], otherwise: str) -> None:
         """Run a Python module until it ends, and write its output to the log file `<name>.log`. If it fails, raise
-        `Failure` with the text `otherwise`."""
+        `Failure` with the text `error_message`."""
         log = self.state.log / f"{name}.log"
         with log.open("wb") as output:
             done = subprocess.run(

@@ -1,5 +1,5 @@
-"""Says which environment variables each process gets: those of its own settings and the address of its own database,
-and no others."""
+"""Says which environment variables each process gets: those of its own settings and the URL of its own database, and no
+others."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Waits until the processes of a starting platform can work. If a process keeps ending, it stops waiting early."""
+"""Readiness checks: waits until the processes of a starting platform can work. If a process is in a crash loop, it
+stops waiting early."""
 
 from __future__ import annotations
 
@@ -30,7 +31,7 @@ LONGEST_START = 300
 this is noticed much earlier."""
 
 SECONDS_BETWEEN_LOOKS = 1
-"""How many seconds pass before supervisor is asked again for the states of the programs. Each question takes processor
+"""How many seconds pass before supervisor is polled again for the states of the programs. Each request takes processor
 time from the processes that are starting."""
 
 HOPELESS_STARTS = 4

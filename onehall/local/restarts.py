@@ -1,5 +1,5 @@
-"""Finds processes that have ended by themselves, in the log of supervisor. Supervisor starts such processes again
-without telling anybody."""
+"""Finds processes that have crashed or exited by themselves, in the log of supervisor. Supervisor restarts them
+silently."""
 
 from __future__ import annotations
 

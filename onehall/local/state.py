@@ -1,5 +1,5 @@
-"""The folder in which a local platform keeps its data, and the ports of its processes. All ports are calculated from
-that of the gateway."""
+"""The state folder, in which a local platform keeps its data, and the ports of its processes. All ports are calculated
+from that of the gateway."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ class State:
 
     @property
     def seals(self) -> Path:
-        """The folder with the authority whose certificates seal documents
+        """The folder with the certificate authority whose certificates seal documents
         (`onehall.local.fakes.certificate_authority`)."""
         return self.folder / "seals"
 

@@ -14,7 +14,7 @@ from onehall.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
 
 DEPARTMENT = "civil-affairs"
-"""The department for whose program `for_departments` returns the settings."""
+"""The department for whose client `for_departments` returns the settings."""
 
 DEMO = """\
 Demo accounts (local runs only), password onehall-demo:
@@ -54,7 +54,7 @@ def addresses(platform: Platform) -> str:
 
 
 def for_departments(platform: Platform) -> str:
-    """Return lines to paste into a shell, to try the program of a department. They set the variables that
+    """Return lines to paste into a shell, to try a department's client. They set the variables that
     `departments.options` reads."""
     broker = urlsplit(platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
     account, _, server = broker.netloc.rpartition("@")
@@ -91,7 +91,8 @@ def for_case_systems() -> str:
 
 
 def notes(platform: Platform) -> list[str]:
-    """Return a line for each process that has ended by itself, and one for each place where events or messages wait."""
+    """Return a line for each process that has ended by itself, and one for each queue or table in which events or
+    messages wait."""
     from cli.commands import queues  # they load slowly, and a start does not need them
     from cli.common import process_status  # they load slowly, and a start does not need them
 

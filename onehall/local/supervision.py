@@ -1,4 +1,4 @@
-"""Starts and stops supervisor, the program that runs all processes of a local platform, and asks it for their
+"""Starts and stops supervisor, the process manager that runs all processes of a local platform, and asks it for their
 states."""
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ class Supervisor:
                     supervisor.startProcess(name, False)
 
     def stop(self, names: Iterable[str]) -> None:
-        """Tell all these programs at once to end, and return when they have ended."""
+        """Signal all these programs at once to stop, and return when they have ended."""
         names = list(names)
         with self._ask() as supervisor:
             for name in names:
@@ -92,7 +92,7 @@ class Supervisor:
         Return when the ports are free for another platform."""
         process = supervisor_process(self._state)
         if process:
-            with suppress(Failure):  # it is ended below even if it does not answer
+            with suppress(Failure):  # it is ended below even if it does not respond
                 self._stop_ours()
             self._end(process)
         has_ended_others = orphan_processes.end(self._state)

@@ -35,9 +35,10 @@ DATABASE, EPMD, BROKER, STAND_INS, RELAYS, SERVICES, GATEWAY = range(10, 80, 10)
 class Program:
     """One program that supervisor runs for a local platform. Each replica of a process is a program of its own.
 
-    `process` is the name of the process, which all its replicas share. `port` is where it listens, and `also` has its
-    other ports by name. Programs start in the order of their `stage`, and stop in reverse. `ready` is the HTTP path
-    that answers 200 when the program can work. `seconds_to_stop` is how long it has to end before it is killed.
+    `process` is the name of the process, which all its replicas share. `port` is where it listens, and `other_ports`
+    has its other ports by name. Programs start in the order of their `stage`, and stop in reverse. `ready` is the HTTP
+    path of its readiness check, which returns 200 when the program can work. `seconds_to_stop` is how long it has to
+    end before it is killed.
 
     `needs` are the names of the variables that the program gets from the platform's environment. The whole environment
     contains all secrets, so servers such as the database get nothing from it.
@@ -87,7 +88,7 @@ def stage_of(process: Process) -> int:
 
 
 def before_broker(programs: Sequence[Program]) -> list[Program]:
-    """Return the programs that may start before the broker answers: the gateway, which loads longest, the services,
+    """Return the programs that may start before the broker responds: the gateway, which loads longest, the services,
     and the processes that need no broker. Relays load quickly, and would only log that there is none yet."""
     alone = {process.name for process in processes()} - broker_accounts.NAMES
     early = (each for each in programs if each.stage > RELAYS or each.process in alone)
@@ -96,7 +97,7 @@ def before_broker(programs: Sequence[Program]) -> list[Program]:
 
 WITHOUT_DNS = {"EVENTLET_NO_GREENDNS": "yes"}
 """The variable that keeps services from loading eventlet's own DNS resolver. They do not need it here, because all
-addresses are numbers, and loading it takes a tenth of their start time."""
+hosts are IP addresses, and loading it takes a tenth of their start time."""
 
 
 def _program(process: Process, replica: int, ports: Mapping[str, int]) -> Program:
@@ -135,7 +136,8 @@ def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -
         command = [sys.executable, "-m", "onehall.local.fakes"]
         for name, arguments in stand_ins.items():
             command += [f"--{name}", str(ports[name]), *arguments]
-        # the last server opens its port when all others have opened theirs. So when this port answers, all of them work
+        # the last server opens its port when all others have opened theirs. So when this port accepts connections, all
+        # of them work
         *others, last = stand_ins
         also = {name: ports[name] for name in others}
         yield Program("stand-ins", "stand-ins", tuple(command), STAND_INS, ports[last], also=also)
@@ -158,9 +160,9 @@ too."""
 
 
 def _stand_ins(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -> dict[str, list[str]]:
-    """Return the local servers that take the place of outside ones, such as the mail server, in the order in which they
-    start. Each name is mapped to the arguments that follow the port in the command of `onehall.local.fakes`."""
-    # the address to which the provider reports delivered messages. With a real provider, an operator enters it in the
+    """Return the fake servers that replace external ones, such as the mail server, in the order in which they start.
+    Each name is mapped to the arguments that follow the port in the command of `onehall.local.fakes.__main__`."""
+    # the URL to which the provider reports delivered messages. With a real provider, an operator enters it in the
     # provider's console
     receipts = f"http://127.0.0.1:{ports['gateway']}{sms_provider.RECEIPTS_PATH}"
     gateway = f"http://127.0.0.1:{ports['gateway']}"
@@ -209,7 +211,7 @@ def _program_section(state: State, program: Program) -> str:
         "priority": program.stage,
         "autostart": str(DATABASE < program.stage < RELAYS).lower(),
         "autorestart": "true",
-        # supervisor must not give up a program while the broker or a database does not answer for minutes. It waits one
+        # supervisor must not give up on a program while the broker or a database is down for minutes. It waits one
         # second longer before each new start, so this many starts take days
         "startretries": 1000,
         # a program that ends before this time is started again only after a pause. Loading alone takes it one or two

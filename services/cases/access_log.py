@@ -1,4 +1,4 @@
-"""Reports to the access log who reads cases and drafts (`chassis.domain.audit_log`)."""
+"""Reports to the access log (the audit log of data access) who reads cases and drafts (`chassis.domain.audit_log`)."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def note(tx: Transaction, case: Case, what: str, purpose: str | None = None) -> 
 
 
 def note_act(tx: Transaction, account: str, number: str, what: str = access.CASE) -> None:
-    """Report a look at the case by an official who has worked on it in the department's own system."""
+    """Report an access to the case by an official who has worked on it in the department's own system."""
     viewer = Viewer(roles.post_of(tx.actor.subject), states.OFFICER, access.HANDLING)
     _tell(tx, Look(viewer, account, what, number, viewer.purpose))
 
@@ -33,8 +33,8 @@ def note_act(tx: Transaction, account: str, number: str, what: str = access.CASE
 def note_own(tx: Transaction, account: str, what: str) -> None:
     """Report that somebody reads a person's data that belongs to no case.
 
-    Only people who act for the person and programs of other organisations are reported. The drafts of a partner belong
-    to nobody else.
+    Only people who act for the person and third-party API clients are reported. The drafts of a partner belong to
+    nobody else.
     """
     if roles.is_filer(account):
         return

@@ -1,6 +1,6 @@
-"""Moves what was filed for somebody at a counter to the account that they created later.
+"""Account merge: moves what was filed for somebody at a counter to the account that they created later.
 
-`identity` says that both accounts belong to the same person.
+`identity` reports that both accounts belong to the same person.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.drafts.commands import look_after_joined
 
 AGAIN: Final = "accounts.joined-again"
-"""The name of the scheduled event that moves cases which a clerk was just filing when the accounts were joined."""
+"""The name of the scheduled event that moves cases which a clerk was just filing when the accounts were merged."""
 ON_ITS_WAY: Final = timedelta(minutes=10)
-"""How long after joining two accounts the event `AGAIN` follows.
+"""How long after merging two accounts the event `SECOND_PASS` follows.
 
-By then no token for the former account is valid any more, and other services have handled earlier events about its
+By then no token for the previous account is valid any more, and other services have handled earlier events about its
 cases.
 """
 
@@ -37,7 +37,7 @@ _DRAFTS = text(
     "UPDATE drafts SET applicant = :account WHERE applicant = :former RETURNING CAST(id AS text), expires_at"
 )
 _HANDOVERS = text("UPDATE draft_handovers SET applicant = :account WHERE draft = ANY (CAST(:drafts AS uuid[]))")
-# remove the idempotency key: nobody repeats a request for the former account, and the other account may have the same
+# remove the idempotency key: nobody repeats a request for the previous account, and the other account may have the same
 # key
 _JOINT = text(
     "UPDATE joint_cases SET applicant = :account, idempotency_key = NULL WHERE applicant = :former RETURNING number"
@@ -62,7 +62,7 @@ _OF_CASES = (
     ),
     text("UPDATE declaration_checks SET applicant = :account WHERE number = ANY (CAST(:numbers AS text[]))"),
     text("DELETE FROM declined_offers WHERE subject = :former"),
-    # the messages that people have asked for, which tell them when they may apply
+    # the reminders that people have asked for, which tell them when they may apply
     text(
         """
         UPDATE schedule SET key = :account || substr(key, length(:former) + 1),
@@ -78,8 +78,8 @@ _OF_CASES = (
 
 
 def join_accounts(session: Session, envelope: Envelope) -> str:
-    """Move everything of the former account to the other one, and tell the services that store data about its cases.
-    Return the other account."""
+    """Move everything of the previous account to the other one, and notify the services that store data about its
+    cases. Return the other account."""
     joined = envelope.data
     assert isinstance(joined, AccountsJoined)  # noqa: S101 - on_event hands out by type
     cases = _join(session, joined.former, joined.account)
@@ -92,17 +92,17 @@ def join_accounts(session: Session, envelope: Envelope) -> str:
 
 
 def join_again(session: Session, due: Due) -> None:
-    """Move also what a clerk was just filing when the accounts were joined.
+    """Move also what a clerk was just filing when the accounts were merged.
 
-    Other services are told about all cases once more, because they may have handled an older event of a case only after
-    the event about its new applicant.
+    Other services are notified of all cases once more, because they may have handled an older event of a case only
+    after the event about its new applicant.
     """
     former, account = due.key, due.data["account"]
     _tell(session, former, account, [*due.data["cases"], *_join(session, former, account)])
 
 
 def _join(session: Session, former: str, account: str) -> list[tuple[str, str]]:
-    """Move the rows of the former account to the other one. Return the number and the item of each case."""
+    """Move the rows of the previous account to the other one. Return the number and the item of each case."""
     both = {"former": former, "account": account}
     drafts = session.execute(_DRAFTS, both).all()
     session.execute(_HANDOVERS, both | {"drafts": [draft for draft, _ in drafts]})

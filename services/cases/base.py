@@ -46,11 +46,11 @@ class CasesBase(Service):
 
     @property
     def _elsewhere(self) -> tuple[service_referrals.Matter, ...]:
-        """Matters that people search for here although other offices handle them."""
+        """Service referrals: things that people search for here although other offices handle them."""
         return service_referrals.read(self.settings.places_file)
 
     def _open_item(self, code: str, version: int | None) -> ServiceItem | None:
-        """Return an item in the former version that somebody has filled in, if its form can still be filed."""
+        """Return an item in the previous version that somebody has filled in, if its form can still be filed."""
         if version is None or code not in self.catalogue or self.catalogue.get(code).version == version:
             return None
         with self.transaction() as tx:
@@ -60,9 +60,9 @@ class CasesBase(Service):
     def transaction(
         self, id_number: str | None = None, account: Mapping[str, Any] | None = None
     ) -> Iterator[Transaction]:
-        """Open a transaction for a call.
+        """Open a transaction for an RPC.
 
-        The catalogue is read first, because a call that holds two connections at once could exhaust the pool.
+        The catalogue is read first, because an RPC that holds two connections at once could exhaust the pool.
         `id_number` and `account` are what `identity` has confirmed about the applicant. The account includes the ID
         number.
         """
@@ -74,7 +74,7 @@ class CasesBase(Service):
 
     @contextmanager
     def transaction_of_filer(self, account: Mapping[str, Any] | None = None) -> Iterator[Transaction]:
-        """Open a transaction for a call that partners may make, too (`work.people.filer_of`)."""
+        """Open a transaction for an RPC that partners may make, too (`work.people.filer_of`)."""
         with self.transaction(account=account) as tx:
             yield tx.acting_as(roles.filer_of(tx.actor))
 
@@ -101,13 +101,13 @@ class CasesBase(Service):
 
     @property
     def _cases_keys(self) -> tuple[str, str | None]:
-        """Return the sealing key of `cases`. During a key change, also return the next or the former key."""
+        """Return the encryption key of `cases`. During a key rotation, also return the next or the previous key."""
         other = self.settings.other_cases_key
         return self.settings.cases_key.get_secret_value(), other.get_secret_value() if other else None
 
 
 rpc_in_transaction = RpcWith(CasesBase.transaction)
-"""Makes an RPC method of a command or query of `cases`, by one line."""
+"""Exposes a command or query of `cases` as an RPC method, in one line."""
 
 
 rpc_of_filer = RpcWith(CasesBase.transaction_of_filer)

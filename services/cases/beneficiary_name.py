@@ -1,7 +1,8 @@
-"""Says whom a case is about, for the lists and messages of its applicant: parents apply for each of their children.
+"""The beneficiary's name: whom a case is about, for the lists and messages of its applicant. Parents apply for each of
+their children.
 
-The first name that the result states tells it, or the one that the item names (`named_by`). Staff's lists and events
-name nobody.
+It is the first name that the result states, or the one that the item names (`named_by`). Staff's lists and events name
+nobody.
 """
 
 from __future__ import annotations
@@ -78,7 +79,7 @@ def named_view(tx: Transaction, case: Case, form: Mapping[str, Any]) -> dict[str
 
 
 def list_parts_of_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
-    """Map the numbers of cases to a part of each name, for messages that others may read, too."""
+    """Map the numbers of cases to partly masked names, for messages that others may read, too."""
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     named_by = {item.code: item.named_by for item in items.values() if item.named_by}
     if not named_by:
@@ -92,10 +93,10 @@ _WORDS: Final = re.compile("[ ·•,，]+")
 
 
 def part_of(name: str, others: Collection[str] = ()) -> str:
-    """Return a part of a name, by which the family knows the person: 陈安*.
+    """Return a partly masked name, by which the family knows the person: 陈安*.
 
-    The part must not be confused with the names in `others`. Many brothers and sisters share a character:
-    beside 陈子乐, 陈子安 is 陈*安.
+    It must not be confused with the names in `others`. Many brothers and sisters share a character: beside 陈子乐,
+    陈子安 is 陈*安.
     """
     ways = [_parts(each) for each in others if each != name]
     own = _parts(name)
@@ -103,7 +104,7 @@ def part_of(name: str, others: Collection[str] = ()) -> str:
 
 
 def _parts(name: str) -> tuple[str, str, str]:
-    """Return three ways to show a part of a name, the usual one first."""
+    """Return three masked variants of a name, the usual one first."""
     words = [each for each in _WORDS.split(name) if each]
     if len(words) > 1:
         return f"{words[0]} *", f"* {words[-1]}", f"{words[0][0]}* {words[-1]}"

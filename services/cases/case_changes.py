@@ -1,5 +1,4 @@
-"""Functions for the beginning and the end of every change of a case: locking it, and adding the change to its
-history."""
+"""The first and last step of every change of a case: taking its row lock, and appending the change to its history."""
 
 from __future__ import annotations
 
@@ -32,7 +31,7 @@ def lock(session: Session, number: str) -> Case | None:
 
 
 def lock_with_clock(session: Session, number: str) -> tuple[Case, dict[str, Any] | None]:
-    """Lock a case and return it with the data of its next scheduled time limit. Raise `NotFound` if it does not exist.
+    """Lock a case and return it with the data of its next scheduled deadline. Raise `NotFound` if it does not exist.
 
     If the case belongs to a joint case, the joint case is locked first.
     """
@@ -97,6 +96,6 @@ def as_platform(actor: Actor) -> Actor:
     """Return the platform as the actor of a change, on the same channel as `actor`.
 
     The history names the platform if nobody with a role in the case has made the change, for example if a source of
-    evidence has answered.
+    evidence has responded.
     """
     return replace(SYSTEM, channel=actor.channel)

@@ -1,7 +1,7 @@
 """Case numbers have 18 digits: the day of filing, a running number of nine digits, and a Luhn check digit.
 
 The database makes them (`next_case_number` in the first migration), so that no running number is given twice. Sorted as
-text they are in the order of filing, so lists use them for paging.
+text they are in the order of filing, so lists use them for pagination.
 """
 
 from __future__ import annotations

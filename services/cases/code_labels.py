@@ -1,4 +1,5 @@
-"""Returns names for codes, in all languages. Other services have only the codes in their lists."""
+"""Display names for the codes of departments, regions, items and halls, in all languages. Other services have only the
+codes in their lists."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""The phone number and the postal address that belong to one case, and to no account.
+"""Contact details: the phone number and the postal address that belong to one case, and to no account.
 
-They come from the list of a former system, or from the form. Nobody has verified them, so they are used only to reach
+They come from the export of a legacy system, or from the form. Nobody has verified them, so they are used only to reach
 the applicant about this case. `identity` never gets them, so nobody can sign in or recover an account with them.
 """
 
@@ -49,7 +49,7 @@ class Addresses(NamedTuple):
 
 
 def save(tx: Transaction, addresses: Mapping[str, Addresses]) -> None:
-    """Save the addresses of these cases, by case number. Empty ones change nothing."""
+    """Save the contact details of these cases, by case number. Empty ones change nothing."""
     contents = {
         number: tx.seals.addresses.close(json.dumps(each._asdict()).encode(), number.encode())
         for number, each in addresses.items()
@@ -60,8 +60,8 @@ def save(tx: Transaction, addresses: Mapping[str, Addresses]) -> None:
 
 
 def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, Addresses]:
-    """Return the addresses of these cases, with one statement. The saved ones go before those of the form, until the
-    applicant has sent the form again."""
+    """Return the contact details of these cases, with one statement. The saved ones take precedence over those of the
+    form, until the applicant has sent the form again."""
     schemas = {case.number: tx.item(case.item, case.item_version).description["form"] for case in cases}
     found = {}
     for number, form, content, is_corrected in tx.session.execute(_LOAD, {"numbers": list(schemas)}) if cases else ():

@@ -1,6 +1,6 @@
-"""Decides whose drafts an actor may use: their own, or those of the person for whom they act.
+"""Access control for drafts: an actor may use their own, or those of the person for whom they act.
 
-Programs have no drafts, except those of partners (`work.people.filer_of`). Somebody with a mandate for one case has
+API clients have no drafts, except those of partners (`work.people.filer_of`). Somebody with a mandate for one case has
 none either, because that case is filed already.
 
 This module also has the locks for filing a draft and for changing what belongs to it.
@@ -21,8 +21,8 @@ from services.cases.workflow import roles
 
 _PARTNER_SHARE: Final = 100
 
-# this lock keeps a draft from being created while it is filed; the statement after the lock sees what others committed
-# while it waited
+# this advisory lock keeps a draft from being created while it is filed; the statement after the lock sees what others
+# committed while it waited
 ALONE = "SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :id, 0))"
 _KEEP_FREE = Prepared("keep_draft_free", ALONE)
 _HOLD = text(f"{ALONE}; SELECT FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant FOR UPDATE")

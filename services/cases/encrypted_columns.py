@@ -1,4 +1,4 @@
-"""The sealed columns of `cases`, which `onehall key reseal` seals again."""
+"""The encrypted columns of `cases`, which `onehall key reseal` re-encrypts during a key rotation."""
 
 from __future__ import annotations
 
@@ -34,10 +34,10 @@ _ADDRESSES = table("case_addresses", column("number", Text), column("content", L
 
 OF_WEBHOOK_KEY: Final = (
     SealedColumn(_WEBHOOKS, "secret", "subscription", PURPOSE),
-    # valid for only one day after a rotation; if it cannot be unsealed, the owner still has the newer secret
+    # valid for only one day after a rotation; if it cannot be decrypted, the owner still has the newer secret
     SealedColumn(_WEBHOOKS, "former_secret", "subscription", PURPOSE, is_lasting=False),
 )
-"""The columns that are sealed with ONEHALL_WEBHOOK_KEY."""
+"""The columns that are encrypted with ONEHALL_WEBHOOK_KEY."""
 
 OF_CASES_KEY: Final = (
     SealedColumn(_DRAFTS, "content", "id", encryption.DRAFTS, place=_by_id),
@@ -48,7 +48,7 @@ OF_CASES_KEY: Final = (
     SealedColumn(_RESULTS, "content", "id", encryption.RESULTS, place=_by_id),
     SealedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, place=_by_id),
     SealedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, place=_by_id),
-    # needed only until the register has answered
+    # needed only until the registry has responded
     SealedColumn(registry_questions, "keys", "id", encryption.QUESTIONS, place=_by_id, is_lasting=False),
 )
-"""The columns that are sealed with ONEHALL_CASES_KEY."""
+"""The columns that are encrypted with ONEHALL_CASES_KEY."""

@@ -1,5 +1,5 @@
-"""The seals for personal data and other text that people have written, and the keyed hashes by which answers are found.
-Each purpose has its own key."""
+"""Encryption at rest: the ciphers for personal data and other text that people have written, and the keyed hashes
+(blind index) by which answers are found. Each purpose has its own key."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ RESULTS: Final = "onehall.cases.results"
 EVIDENCE: Final = "onehall.cases.evidence"
 ADDRESSES: Final = "onehall.cases.addresses"
 QUESTIONS: Final = "onehall.cases.registry-questions"
-"""These constants are the purposes of seals. What is sealed for one purpose can only be unsealed for the same
+"""These constants are the key purposes. What is encrypted for one purpose can only be decrypted for the same
 purpose."""
 
 _ANSWERS: Final = "onehall.cases.answers"
 
 
 class AnswerHashes:
-    """Makes the hashes by which equal answers are found (`services.cases.duplicate_claims`). They need a key, because a
-    computer could try all numbers of invoices in a moment.
+    """Makes the HMACs by which equal answers are found (`services.cases.duplicate_claims`). They need a key, because a
+    computer could brute-force all invoice numbers in a moment.
 
-    While ONEHALL_CASES_KEY is being changed, answers are found by the hashes of both keys. `id` says which key makes
+    While ONEHALL_CASES_KEY is being rotated, answers are found by the hashes of both keys. `id` says which key makes
     new ones, but reveals nothing about it.
     """
 
@@ -52,13 +52,13 @@ class Seals:
     evidence: Seal
     addresses: Seal
     questions: Seal
-    """The seal for questions to registers of evidence."""
+    """The cipher for queries to evidence registries."""
     answers: AnswerHashes
 
 
 @cache
 def seals_of(key: str, other_key: str | None = None) -> Seals:
-    """Return the seals. `other_key` is the next or the former key during a key change."""
+    """Return the ciphers. `other_key` is the next or the previous key during a key rotation."""
     return Seals(
         drafts=Seal(key, DRAFTS, other_key),
         files=Seal(key, FILES, other_key),

@@ -40,8 +40,8 @@ class Method(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Compared:
-    """One compared field, with its original values in the form and in the evidence. A value is None if it is missing
-    there."""
+    """One compared field, with its original values in the form (`said`) and in the evidence (`found`). A value is None
+    if it is missing there."""
 
     field: str
     evidence_field: str
@@ -78,7 +78,7 @@ def is_same(said: str, found: str, method: Method, simplify: Simplify) -> bool:
     """Return whether both values mean the same. Width, case, spaces, kinds of apostrophes, hyphens and dots, and the
     format of dates do not count.
 
-    Some keyboards and registers cannot write accents, the dot in 阿依古丽·买买提, or traditional characters. So these
+    Some keyboards and registries cannot write accents, the dot in 阿依古丽·买买提, or traditional characters. So these
     do not count if exactly one value has them. Two traditional texts are compared as they are, because 發 and 髮 are
     different characters there but the same one in simplified script.
     """
@@ -133,8 +133,8 @@ def _without_widths(value: str) -> str:
 
 _CHINESE: Final = "\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\u3001-\u303f\U00020000-\U0003ffff"
 _SPACES: Final = re.compile(r"\s+")
-# signs that look alike, and that keyboards, word processors and registers put for each other. Some of them would fall
-# apart in NFKC
+# signs that look alike, and that keyboards, word processors and registries substitute for each other. Some of them
+# would be decomposed by NFKC
 _SIGNS: Final = dict.fromkeys(map(ord, "`´‘’‛′ʹʻʼʽˈ՚＇"), "'") | dict.fromkeys(map(ord, "‐‑‒–—―−﹘﹣－"), "-")
 # variation selectors choose the shape of a character, not another character
 _UNSEEN: Final = re.compile("[\u180b-\u180d\ufe00-\ufe0f\U000e0100-\U000e01ef]")
@@ -143,13 +143,13 @@ _WIDE_GAPS: Final = re.compile(rf"(?<=[{_CHINESE}])\s+|\s+(?=[{_CHINESE}])")
 # the dot in names such as 阿依古丽·买买提, in the variants that keyboards and older systems write; NFKC has unified
 # some of them
 _DOTS: Final = re.compile(rf"(?<=[{_CHINESE}])\s*[·•‧∙⋅・●⸱ꞏ.]\s*(?=[{_CHINESE}])")
-# passports and many registers have a blank for each of these: Jean-Luc, J. R. Smith, CHAN, Tai Man
+# passports and many registries have a blank for each of these: Jean-Luc, J. R. Smith, CHAN, Tai Man
 _BETWEEN_NAMES: Final = re.compile(rf"\s*(?<![{_CHINESE}])[-.,·•‧∙⋅・](?![{_CHINESE}])\s*")
 # passports write O'Brien as OBRIEN. In pinyin the apostrophe counts: Xi'an is not Xian
 _OF_PREFIX: Final = re.compile(r"(?<![^\W\d_])([odl])'(?=[^\W\d_])")
 # the umlaut counts: Müller is not Muller, and in pinyin Lü is not Lu
 _ACCENTS: Final = re.compile("(?<=[a-z])[\u0300-\u0307\u0309-\u036f]+")
-# letters with a stroke, which Unicode does not take apart: Đặng, Łukasz
+# letters with a stroke, which Unicode does not decompose: Đặng, Łukasz
 _STROKES: Final = str.maketrans("đðłøħŧı", "ddlohti")
 
 
@@ -187,7 +187,7 @@ def _number(text: str) -> str | None:
 
 
 _MOST_DIGITS: Final = 40
-"""The limit for the digits of a number that is compared.
+"""The maximum number of digits of a number that is compared.
 
 Without it, a number with a large exponent could fill the memory when it is written out.
 """

@@ -1,4 +1,5 @@
-"""Recognises repeated requests by the idempotency key that the applicant has sent, and by a digest of the request.
+"""Idempotent filing: recognises repeated requests by the idempotency key that the applicant has sent, and by a digest
+of the request.
 
 When a draft is filed, its id is the key. So this module also finds the case that was filed from a draft.
 """

@@ -1,4 +1,4 @@
-"""Gives people their own data in full: forms and histories of cases, drafts, and waiting parts of joint cases."""
+"""Personal data export: a person's forms and histories of cases, drafts, and waiting parts of joint cases, in full."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ MOST_WAITING: Final = 500
 def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
     """List all drafts of the caller with their answers.
 
-    There is no paging, because there are at most `MOST_DRAFTS`. Raise `NotPermitted` for programs and for anybody who
-    acts for somebody else.
+    There is no pagination, because there are at most `MOST_DRAFTS`. Raise `NotPermitted` for API clients and for
+    anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
     return [
@@ -40,7 +40,7 @@ def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
 def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
     """List the parts of the caller's joint cases that have not begun, with their forms.
 
-    Raise `NotPermitted` for programs and for anybody who acts for somebody else.
+    Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
     return [
@@ -50,9 +50,10 @@ def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
 
 
 def discard_own_drafts(tx: Transaction) -> None:
-    """Delete all drafts of a person whose account is closed, and the list of offers that they do not want to see.
+    """Delete all drafts of a person whose account is closed, and the list of recommendations that they do not want to
+    see.
 
-    Raise `NotPermitted` for programs and for anybody who acts for somebody else.
+    Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
     end_of_drafts(tx.session, tx.actor.subject)
@@ -68,7 +69,7 @@ def _require_themselves(actor: Actor) -> None:
 def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the caller's own applications, the newest first. Staff also get only their own.
 
-    Raise `NotPermitted` for programs and for anybody who acts for somebody else.
+    Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
     size, before = require_limit(limit), decode(cursor, is_case_number)

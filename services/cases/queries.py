@@ -51,7 +51,7 @@ from services.cases.workflow.states import AWAITING
 
 
 def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
-    """Return a case with its form. The access is logged if the reader is not the applicant (`looks`).
+    """Return a case with its form. The access is logged if the reader is not the applicant (`access_log`).
 
     `purpose` is the reason that the reader gives, if any.
     """
@@ -67,7 +67,8 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
 
 
 def _doubts(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
-    """Return the answers that cannot be true. Only staff and programs of the case's departments get any."""
+    """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
+    departments get any."""
     if {*states.STAFF, states.PROGRAM}.isdisjoint(roles.parts_of(tx.actor, case)):
         return []
     return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
@@ -110,7 +111,7 @@ def get_case_file(
     """Return everything that a page about the case shows, and what this reader may do now.
 
     The access is logged if the reader is not the applicant. `language` is the reader's language. With `tells`, officers
-    learn that another department has the case. An act on it tells them the same.
+    learn that another department has the case. An action on it reveals the same.
     """
     found = _require_visible(tx, number, tells=tells)
     case, form = found.case, found.form
@@ -163,7 +164,7 @@ def get_case_file(
     if "request_correction" in actions and case.asked_at:
         shown["again"] = _asked_again(tx.session, number, asked, named)
     if "accept" in actions or "accept_provisionally" in actions:
-        # these papers were not provided yet, neither as a file nor at a counter
+        # these documents were not provided yet, neither as a file nor at a counter
         shown["unseen"] = documents["missing"] + documents["may_follow"]
     if case.reopened_at and ("approve" in actions or "accept_and_approve" in shown.get("decisions", ())):
         shown["granted_before"] = result_queries.granted_before(tx, number, item)

@@ -1,4 +1,4 @@
-"""The service `cases` with its general entrypoints. Those of the other areas are in their own folders."""
+"""The Nameko service `cases` with its general entrypoints. Those of the other areas are in their own folders."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ from services.cases.webhooks.service import WebhookEntrypoints
 from services.cases.workflow import roles
 
 LIMITS = (deadline_timers.CLOCK, declaration_checks.LIMIT, EVIDENCE_LIMIT)
-"""The scheduled events of limits that are counted in working days."""
+"""The scheduled events of deadlines that are counted in working days."""
 
 
 class CasesService(
@@ -173,9 +173,9 @@ class CasesService(
     ) -> dict[str, Any]:
         """Return what the page before a form shows: the `item`, and the conditions that this person does not meet.
 
-        `drafts.starting` describes the rest. `registers` are documents from which registers can fill in the whole form,
-        if the item offers that (`drafts.confirming`). `with_known` adds the `known` answers, as `get_known_answers`
-        returns them.
+        `drafts.starting` describes the rest. `registers` are documents from which registries can fill in the whole
+        form, if the item offers that (`drafts.confirming`). `with_known` adds the `known` answers, as
+        `get_known_answers` returns them.
         """
         described = self.get_item(item)
         with self.transaction() as tx:
@@ -202,8 +202,8 @@ class CasesService(
         """File a case. `seen` are the documents whose originals the clerk at the counter has seen. `revision` is the
         one of the draft in which the same answers are saved.
 
-        `account` is the answer of `identity.get_known_facts` for the applicant. Consents need its ID number, and the
-        officer is told where the form differs from it. Gateways of the previous release send only the `id_number`.
+        `account` is the response of `identity.get_known_facts` for the applicant. Consents need its ID number, and the
+        officer is shown where the form differs from it. Gateways of the previous release send only the `id_number`.
         """
         asked = Application(
             item, form, idempotency_key, item_version, documents, consents, declarations, seen=seen or ()
@@ -275,7 +275,7 @@ class CasesService(
     ) -> dict[str, Any]:
         """File a case as a partner. `reference` is the partner's own number for it: the same one never files twice.
 
-        `applicant` and `account` are the answer of `identity.identify_for_partner`. The result has a `progress_link`.
+        `applicant` and `account` are the response of `identity.identify_for_partner`. The result has a `progress_link`.
         """
         roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [number for _, number in account["documents"]])
@@ -305,7 +305,7 @@ class CasesService(
         seen: list[str] | None = None,
         account: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
-        """File a draft. `account` is the answer of `identity.get_known_facts` for the applicant."""
+        """File a draft. `account` is the response of `identity.get_known_facts` for the applicant."""
         said: dict[str, Any] = {
             "declarations": declarations,
             "consents": consents,
@@ -353,10 +353,10 @@ class CasesService(
         account: dict[str, Any] | None = None,
         idempotency_key: str | None = None,
     ) -> dict[str, Any]:
-        """Do an action on a case, or all actions that lead to a decision in one go (`work.deciding.DECISIONS`).
+        """Do an action on a case, or all actions that lead to a decision in one step (`work.deciding.DECISIONS`).
 
         `versions` are the versions of the case that the caller has read, as in `If-Match` (RFC 9110, 13.1.1). A
-        corrected form is compared with the `account`, the answer of `identity.get_known_facts` for the applicant.
+        corrected form is compared with the `account`, the response of `identity.get_known_facts` for the applicant.
         """
         with self.transaction_of_filer(account) as tx:
             said: dict[str, Any] = {"note": note, "form": form, "details": details, "versions": versions}
@@ -369,7 +369,7 @@ class CasesService(
 
     @rpc
     def list_halls_without(self, region: str) -> list[str]:
-        """Return the halls whose officers do not handle cases of this region. Only gateways of former releases call
+        """Return the halls whose officers do not handle cases of this region. Only gateways of previous releases call
         this."""
         return self._places.halls_without(region)
 
@@ -399,7 +399,7 @@ class CasesService(
 
     @rpc
     def trigger_event(self, subscription: str, event_type: str) -> dict[str, Any]:
-        """Send an event of this type to a subscription, so that developers can test their program. Only for local
+        """Send an event of this type to a subscription, so that developers can test their client. Only for local
         runs."""
         if self.settings.is_production:
             raise LocalRunsOnly
@@ -413,7 +413,7 @@ class CasesService(
 
     @timer(interval=deadline_recalculation.EVERY_SECONDS)
     def count_limits_anew(self) -> None:
-        """Count the limits of open cases again after the calendar has changed."""
+        """Recalculate the deadlines of open cases after the calendar has changed."""
         calendars = published(self.settings.calendar_file)
         if deadline_recalculation.is_in_force(self.database, calendars):
             deadline_recalculation.count_anew(self.database, calendars, LIMITS, self._count_anew)

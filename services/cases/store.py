@@ -222,13 +222,13 @@ class Filing:
     """A checked application that is ready to become a case. `form` is canonical JSON.
 
     `by` is who files it: the applicant, somebody for them, or the platform. `joint_item` is the item of the joint case
-    if this part is filed together with it, and does not begin later. `filed_hall` is the hall where it is filed,
-    if that hall's region does not decide the case. `draft` is the draft that is filed, if it is locked already.
+    if this part is filed together with it, and does not begin later. `filed_hall` is the hall where it is filed, if
+    that hall's region does not decide the case. `draft` is the draft that is filed, if it is locked already.
     `documents` are the uploads that the application names, if it has such a list.
 
     `declarations` are documents that are declared instead of handed in, `consents` are documents to fetch, and `seen`
     are documents whose originals the clerk at the counter has seen. `unused_consents` maps the consents that cannot be
-    used to the reasons. The history keeps them, so that a repeated filing gets the same answer. `language` is the
+    used to the reasons. The history keeps them, so that a repeated filing gets the same response. `language` is the
     applicant's, if it is known without their account. `agents` are those who have acted in other parts of its joint
     case.
 
@@ -382,9 +382,9 @@ def lock_case(session: Session, number: str) -> Case | None:
 
 
 def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str, Any] | None] | None:
-    """Lock the case for this transaction, and return it with the data of its next scheduled time limit.
+    """Lock the case for this transaction, and return it with the data of its next scheduled deadline.
 
-    The data is None if no time limit is scheduled.
+    The data is None if no deadline is scheduled.
     """
     row = session.execute(_LOCK_WITH_CLOCK, {"case_number": number}).one_or_none()
     return None if row is None else (Case(*row[:-1]), json.loads(row[-1]) if row[-1] else None)

@@ -1,4 +1,5 @@
-"""The context of commands and queries. The entrypoint that opens the transaction creates it (`base.CasesBase`).
+"""The unit of work: the context of commands and queries. The entrypoint that opens the transaction creates it
+(`base.CasesBase`).
 
 Functions that only apply rules do not get this context. They get the values that they need, one by one.
 """
@@ -28,12 +29,12 @@ Open = Callable[[], AbstractContextManager["Transaction"]]
 class Transaction:
     """One transaction. Everything in it is done by `actor` at `now`, or not at all.
 
-    `has_seals` says whether the city has a service that seals results. `front_office` is the department that is set as
-    the one for what fits no other.
+    `has_seals` says whether the city has a service that puts official seals on results. `front_office` is the
+    department that is set as the one for what fits no other.
 
     `id_number` is the applicant's ID number as `identity` has confirmed it. Consents to fetch evidence need it.
-    `account` is the answer of `identity.get_known_facts` for the applicant. The form is compared with it. `asked_by` is
-    the officer who has asked for what the actor confirms now (`second_officer`).
+    `account` is the response of `identity.get_known_facts` for the applicant. The form is compared with it. `asked_by`
+    is the officer who has asked for what the actor confirms now (`second_officer`).
     """
 
     session: Session

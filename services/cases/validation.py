@@ -1,4 +1,4 @@
-"""Checks forms and other input. Every fault names its place."""
+"""Validation of forms (JSON Schema) and other input. Every error names its field by a JSON pointer."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ NOT_AFTER = "x-not-after"
 DOCUMENT = "x-document"
 TODAY = "today"
 FIRST_YEAR, LAST_YEAR = 1900, 2999
-"""The years that lists and figures accept. Dates near the last year that Python knows would cause errors in
+"""The years that lists and statistics accept. Dates near the last year that Python knows would cause errors in
 calculations."""
 
 _UNSEEN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]")
@@ -199,14 +199,14 @@ def as_meant(form: object, validator: Draft202012Validator) -> Any:
 
 
 def as_filed(form: object, validator: Draft202012Validator) -> Any:
-    """Return a whole form in its canonical spelling. Many programs write null for a question without an answer, so that
-    is left out."""
+    """Return a whole form in its canonical spelling. Many API clients write null for a question without an answer, so
+    that is left out."""
     given = {name: answer for name, answer in form.items() if answer is not None} if isinstance(form, dict) else form
     return as_meant(given, validator)
 
 
 def require_valid(form: object, validator: Draft202012Validator) -> str:
-    """Return the form as canonical JSON. Raise `InvalidInput` with all faults; their pointers begin with `/form`."""
+    """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`."""
     canonical = require_storable(form, "/form")
     if faults := faults_in(form, validator):
         raise InvalidInput(faults)
@@ -214,9 +214,9 @@ def require_valid(form: object, validator: Draft202012Validator) -> str:
 
 
 def faults_in(form: object, validator: Draft202012Validator, at: str = "/form") -> list[Fault]:
-    """Return what is wrong with a form that can be stored. Every pointer begins with `at`."""
+    """Return the validation errors of a form that can be stored. Every pointer begins with `at`."""
     # use a dictionary to remove duplicates, because several branches of a schema may report the same rule at the same
-    # place
+    # pointer
     found = {
         (each["pointer"], each["rule"]): each for error in validator.iter_errors(form) for each in _faults(error, at)
     }
@@ -253,7 +253,7 @@ def fault(pointer: str, rule: str, value: Any) -> Fault:
 
 
 def _unstorable(value: object, pointer: str, depth: int = 0) -> Iterator[Fault]:
-    """Yield faults for values that are valid JSON but cannot be stored, or are nested too deeply."""
+    """Yield errors for values that are valid JSON but cannot be stored, or are nested too deeply."""
     if isinstance(value, str):
         if _UNSTORABLE.search(value):
             yield fault(pointer, "characters", "no NUL, no lone surrogate")
@@ -276,7 +276,7 @@ def _unstorable_parts(whole: dict[str, Any] | list[Any], pointer: str, depth: in
 
 
 def _faults(error: ValidationError, at: str) -> Iterator[Fault]:
-    """Convert an error of jsonschema to faults.
+    """Convert an error of jsonschema to our field errors (`Fault`).
 
     For missing or unknown fields, such an error names only the parent, so the field is added.
     """

@@ -1,4 +1,4 @@
-"""Cases and their history as plain JSON, with times in UTC."""
+"""Serialises cases and their history as plain JSON, with times in UTC."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def case_view(case: Case, catalogue: Catalogue) -> dict[str, Any]:
 
 
 def unused_view(unused: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
-    """Return the part of the answer to a filing that lists consents which cannot be used. It is empty if there are
+    """Return the part of the response to a filing that lists consents which cannot be used. It is empty if there are
     none.
 
     `unused` maps case numbers to these consents. A joint case has several case numbers.
@@ -60,7 +60,7 @@ def unused_view(unused: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
 
 
 def due_view(case: Case) -> dict[str, Any]:
-    """Return the time limit of a case.
+    """Return the deadline of a case.
 
     `days_left` is only given while the clock is stopped. While the clock runs, readers count from the date, so that a
     saved list is still right tomorrow. `is_tentative` says that the holidays of that year are not published yet.
@@ -75,7 +75,7 @@ def due_view(case: Case) -> dict[str, Any]:
 
 
 def promise_view(case: Case, calendar: Calendar, now: datetime) -> dict[str, Any]:
-    """Return the time limit of a case for the applicant. `answer_on` is the day by which they can expect an answer
+    """Return the deadline of a case for the applicant. `answer_on` is the day by which they can expect an answer
     (`clock.answer_day`)."""
     return due_view(case) | {"answer_on": _day(answer_day(case, calendar, now))}
 
@@ -97,8 +97,8 @@ def entry_view(
     """Return one entry of the shared history. It has the role of the person who acted, but never their account.
 
     `names` are the names of the reader's colleagues, and of their department's own systems (`handling.staff.names_of`);
-    other readers get none. `askers` maps
-    the times of some entries to the officers who had asked a colleague for these acts.
+    other readers get none. `requesters` maps the times of some entries to the officers who had asked a colleague for
+    these actions.
     """
     view = {
         "sequence": entry.sequence,

@@ -8,10 +8,10 @@ SELF_DECLARED, CHECKED, IN_PERSON = 1, 2, 3
 LEVELS = (SELF_DECLARED, CHECKED, IN_PERSON)
 
 REGISTRY, COUNTER, PARTNER, TAKE_OVER = "registry", "counter", "partner", "take-over"
-"""The words for who has checked the identity of a person: the population register, a clerk who saw the person's card, a
-partner, or the department from whose former system their cases were taken over."""
+"""The values for who has verified the identity of a person: the population register, a clerk who saw the person's card,
+a partner, or the department from whose legacy system their cases were imported."""
 AUTHORITY = "written-authority"
-"""The word for a clerk who has seen only the written authority of a person, brought by somebody else."""
+"""The value for a clerk who has seen only the written authority of a person, brought by somebody else."""
 
 PASSWORD = "pwd"  # noqa: S105  (the name of a method)
 TWO_FACTORS = "mfa"

@@ -1,7 +1,7 @@
-"""The base class for everything that can be called in this service: by the gateway, by events and by timers. It gives
-each call its context (`transaction.Call`) and its transaction.
+"""The base class for this service's entrypoints: RPC methods, event handlers and timers. It gives each call its context
+(`transaction.Call`) and its transaction.
 
-Each part of the service has such a class in its own `service.py`. `services.identity.service` joins them all to one
+Each part of the service has such a class in its own `service.py`. `services.identity.service` combines them into one
 service.
 """
 

@@ -1,12 +1,12 @@
-"""Closes the connections of programs to the message broker when their access token has expired or they may no longer
-sign in.
+"""Closes clients' connections to the message broker when their access token has expired or they may no longer
+authenticate.
 
-RabbitMQ checks a token when a program presents it and at each new operation. But a program that already receives
-messages goes on receiving them after its token has expired.
+RabbitMQ checks a token when a client presents it and at each new operation. But a client that is already consuming goes
+on receiving messages after its token has expired.
 
-The platform cannot see when a program renews its token. But it can see the program's consumers, and the broker accepts
-a new consumer only with a valid token. So programs start a new consumer with each new token, and a connection is closed
-if its newest consumer is older than a token can be (docs/develop/reasons/events.md).
+The platform cannot see when a client renews its token. But it can see the client's consumers, and the broker accepts a
+new consumer only with a valid token. So clients start a new consumer with each new token, and a connection is closed if
+its newest consumer is older than a token can be (docs/develop/reasons/events.md).
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ all clients together, so one client could take them all."""
 
 
 class CloseReason(StrEnum):
-    """Why a program's connection to the broker is closed."""
+    """Why a client's connection to the broker is closed."""
 
     DISABLED = "disabled"
     ENDED = "ended"
@@ -79,12 +79,12 @@ class ConnectionCloser:
         self._is_blind = False
 
     def check(self, clients: Collection[Client], now: datetime) -> None:
-        """Close the connections of these clients that must not stay open. If the broker does not answer, log a warning.
-        The next check then closes them."""
+        """Close the connections of these clients that must not stay open. If the broker does not respond, log a
+        warning. The next check then closes them."""
         try:
             self._check({client.id: client for client in clients if client.id != self._own_user}, now)
         except (httpx2.HTTPError, ValueError, KeyError) as error:
-            # log only one warning while the broker does not answer, not one for each check
+            # log only one warning while the broker is down, not one for each check
             log.log(
                 logging.DEBUG if self._is_blind else logging.WARNING,
                 "the connections of subscribers cannot be checked: %r",

@@ -1,4 +1,4 @@
-"""Lists and closes the connections of programs to the message broker, through the broker's management plugin."""
+"""Client for RabbitMQ's management API: lists and closes the connections of clients to the message broker."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _TIMEOUT_SECONDS = 5.0
 
 @dataclass(frozen=True, slots=True)
 class Connection:
-    """An open connection of a program to the message broker. If the program has signed in with a token, `user` is its
+    """An open connection of a client to the message broker. If the client has authenticated with a token, `user` is its
     client id."""
 
     name: str
@@ -27,7 +27,7 @@ class Connection:
 
 @dataclass(frozen=True, slots=True)
 class Consumer:
-    """A consumer at the message broker, which gets the messages of a queue for a program. The three fields together
+    """A consumer at the message broker, which gets the messages of a queue for a client. The three fields together
     identify it."""
 
     connection: str
@@ -69,8 +69,7 @@ class Management:
         )
 
     def close_connection(self, connection: str, reason: str) -> None:
-        """Close this connection to the message broker, if it is still open. The program at its other end is told the
-        reason."""
+        """Close this connection to the message broker, if it is still open. The client receives the reason."""
         answer = self._client.delete(f"/api/connections/{quote(connection, safe='')}", headers={"X-Reason": reason})
         if answer.status_code != httpx2.codes.NOT_FOUND:
             answer.raise_for_status()

@@ -1,5 +1,6 @@
-"""Finds accounts of the platform that have more rights at the message broker than they need, for `onehall doctor
---hardening`. The broker shows rights to administrators only, and no other process of ours is one."""
+"""Least-privilege check for `onehall doctor --hardening`: finds accounts of the platform that have more permissions at
+the message broker than they need. The broker shows permissions to administrators only, and no other process of ours is
+one."""
 
 from __future__ import annotations
 
@@ -18,7 +19,7 @@ Rows = Sequence[Mapping[str, Any]]
 
 
 def look(url: str, vhost: str) -> None:
-    """Read the rights from the management plugin at `url`, and tell the result at `/statusz`."""
+    """Read the permissions from the management plugin at `url`, and publish the result at `/statusz`."""
     try:
         with closing(Management(url, vhost)) as management:
             found = judge(*management.rights(), vhost)
@@ -30,7 +31,7 @@ def look(url: str, vhost: str) -> None:
 
 
 def judge(users: Rows, permissions: Rows, topics: Rows, vhost: str) -> dict[str, list[str]]:
-    """Map each of our accounts that the broker has to the kinds of rights in which it exceeds its definition."""
+    """Map each of our accounts that the broker has to the kinds of permissions in which it exceeds its definition."""
     tags = {user["name"]: user["tags"] for user in users}
     found = {}
     for account in accounts():
@@ -57,6 +58,6 @@ def _surplus(account: Account, tags: Sequence[str], permissions: Rows, topics: R
 
 
 def _differs(row: Mapping[str, Any], ours: object, right: str) -> bool:
-    """Whether a right may allow more than ours. Two patterns are compared as texts, not by what they match."""
+    """Whether a permission may allow more than ours. Two patterns are compared as texts, not by what they match."""
     needed = getattr(ours, right)
     return needed != ".*" and row[right] not in (needed, NOTHING, "")

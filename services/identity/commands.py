@@ -46,7 +46,7 @@ def add_client(session: Session, client: Client) -> None:
     the same name as an organisation, or the reverse."""
     require_valid_client(client)
     if client.has_registered_itself:
-        # such an id would take the rights of a registered program from it
+        # such an id would take the rights of a registered client from it
         raise InvalidInput([Fault(pointer="/id", rule="not", value=client.id)])
     if client.jwks is not None:
         client = replace(client, jwks=_usable_keys(client.jwks))
@@ -73,8 +73,8 @@ def _usable_keys(jwks: dict[str, Any]) -> dict[str, Any]:
 
 
 def add_registration_token(session: Session, uses: int, until: datetime) -> str:
-    """Return a new token with which programs can register themselves as clients (initial access token, RFC 7591,
-    section 1.2). It works for `uses` clients, until the time `until`."""
+    """Return a new token with which clients can register themselves (initial access token, RFC 7591, section 1.2). It
+    works for `uses` clients, until the time `until`."""
     secret = new_secret()
     registration_store.add_initial_access_token(session, hash_secret(secret), uses, until)
     return secret
@@ -114,9 +114,10 @@ def _require_client(session: Session, client_id: str) -> Client:
 
 
 def save_platform_clients(session: Session, base_url: str, secrets: Mapping[str, str]) -> tuple[str, ...]:
-    """Create or update the clients of the platform's own programs, and return their names. Production needs them, too.
+    """Create or update the clients of the platform's own components, and return their names. Production needs them,
+    too.
 
-    This can be called again at any time.
+    This is idempotent.
     """
     hashes = {name: hash_secret(secret) for name, secret in secrets.items()}
     wanted = platform_clients.clients_of(base_url, hashes)
@@ -131,8 +132,8 @@ def save_platform_clients(session: Session, base_url: str, secrets: Mapping[str,
 def remove_expired(database: Database, now: datetime) -> None:
     """Remove all data that has expired.
 
-    Each kind of data is removed in its own transaction. In a single transaction, this could block a sign-in that locks
-    the same rows in another order, and be blocked by it.
+    Each kind of data is removed in its own transaction. In a single transaction, this could deadlock with a sign-in
+    that locks the same rows in another order.
     """
     for remove in _REMOVERS:
         with database.transaction() as session:

@@ -1,5 +1,5 @@
-"""The demo's accounts and clients, which exist only on local platforms. Scripts use their names, so the names must not
-change."""
+"""Seed data: the demo's accounts and clients, which exist only on local platforms. Scripts use their names, so the
+names must not change."""
 
 from __future__ import annotations
 
@@ -68,8 +68,8 @@ and a register had confirmed them."""
 
 
 def clients(base_url: str, secret_hash: str) -> tuple[Client, ...]:
-    """Return the demo's clients. Their ID tokens are signed with ES256, as in the first local releases, because
-    programs were written for these."""
+    """Return the demo's clients. Their ID tokens are signed with ES256, as in the first local releases, because clients
+    were written for these."""
     return tuple(replace(client, id_token_alg="ES256") for client in _clients(base_url, secret_hash))  # noqa: S106
 
 

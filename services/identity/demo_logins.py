@@ -35,7 +35,7 @@ class Login:
 
 
 def logins(url: str) -> dict[str, Login]:
-    """Return the demo's logins by their name. `url` is the address at which both answer."""
+    """Return the demo's logins by their name. `url` is the base URL of both."""
     zheliban = {"app_id": APP_ID, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
     wecom = {"corp_id": CORP_ID, "agent_id": AGENT_ID, "secret": SECRET, "contacts_secret": CONTACTS_SECRET}
     return {

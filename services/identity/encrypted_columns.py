@@ -1,9 +1,9 @@
-"""Lists the columns whose values are encrypted with ONEHALL_COOKIE_KEY. When this key has changed, `onehall key reseal`
-encrypts them again.
+"""Lists the columns whose values are encrypted with ONEHALL_COOKIE_KEY. After a key rotation, `onehall key reseal`
+re-encrypts them.
 
-Two kinds of encrypted data are not in the list. Identifiers, such as ID numbers, also have a hash that depends on the
-key, so `persons.commands.reseal` handles them. And the refresh token that follows a used one is encrypted with the used
-one, not with this key.
+Two kinds of encrypted data are not in the list. Identifiers, such as ID numbers, also have a blind index that depends
+on the key, so `persons.commands.reseal` handles them. And the refresh token that follows a used one is encrypted with
+the used one, not with this key.
 """
 
 from __future__ import annotations

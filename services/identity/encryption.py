@@ -1,4 +1,4 @@
-"""Encrypts and hashes secrets for storing them. A secret that must be read again is encrypted with a key from the
+"""Encryption at rest and hashing of secrets. A secret that must be read again is encrypted with a key from the
 environment. For all others, only a hash is stored."""
 
 from __future__ import annotations
@@ -14,8 +14,8 @@ __all__ = ("Seal", "SealedOtherwise", "SealingKeyUnusable", "hash_secret", "is_s
 
 
 class Seal(encryption.Seal):
-    """Encrypts and decrypts values with a key that is derived from ONEHALL_COOKIE_KEY. While that setting is being
-    changed, it can also decrypt what was encrypted with the old key, ONEHALL_OTHER_COOKIE_KEY."""
+    """Encrypts and decrypts values with a key that is derived from ONEHALL_COOKIE_KEY. During key rotation, it can also
+    decrypt what was encrypted with the old key, ONEHALL_OTHER_COOKIE_KEY."""
 
     def __init__(self, cookie_key: str, purpose: str, other_key: str | None = None) -> None:
         super().__init__(cookie_key, f"onehall.identity.{purpose}", other_key)

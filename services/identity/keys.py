@@ -1,4 +1,5 @@
-"""Derives all keys of the service `identity` from the setting ONEHALL_COOKIE_KEY."""
+"""Key derivation: derives all encryption and HMAC keys of the service `identity` from the setting
+ONEHALL_COOKIE_KEY."""
 
 from __future__ import annotations
 
@@ -21,8 +22,8 @@ _NOTICES = "onehall.identity.security-notices"
 class Keys:
     """All keys that are derived from ONEHALL_COOKIE_KEY, each for another purpose.
 
-    While that setting is being changed, `other_key` is the old value, ONEHALL_OTHER_COOKIE_KEY. It can only decrypt
-    what was encrypted before. New data is always encrypted with `cookie_key`.
+    During key rotation, `other_key` is the old value, ONEHALL_OTHER_COOKIE_KEY. It can only decrypt what was encrypted
+    before. New data is always encrypted with `cookie_key`.
     """
 
     cookie_key: str = field(repr=False)
@@ -49,10 +50,10 @@ class Keys:
 
 
 class CodeKeys:
-    """Makes the hashes of one-time codes, and encrypts the codes until they are sent.
+    """Computes the HMACs of one-time codes (OTP), and encrypts the codes until they are sent.
 
     The hashes need a key, because a computer can try all million codes in a second, and all phone numbers in an hour.
-    While ONEHALL_COOKIE_KEY is being changed, codes are also found by hashes that were made with the old key.
+    During rotation of ONEHALL_COOKIE_KEY, codes are also found by hashes that were made with the old key.
     """
 
     def __init__(self, cookie_key: str, other_key: str | None = None) -> None:
@@ -72,10 +73,10 @@ class CodeKeys:
 
 
 class LimitKeys:
-    """Makes the buckets in which tries are counted (`limits`), for example wrong passwords for one account. A bucket is
-    found by a hash of the account or IP address. The hash is made with a secret key.
+    """Makes the rate limit buckets in which attempts are counted, for example wrong passwords for one account. A
+    bucket's key is an HMAC of the account or IP address.
 
-    When ONEHALL_COOKIE_KEY changes, all counts begin anew.
+    When ONEHALL_COOKIE_KEY changes, all counts are reset.
     """
 
     def __init__(self, cookie_key: str) -> None:
@@ -86,8 +87,8 @@ class LimitKeys:
         return Bucket(rule, hmac.digest(self._key, said, "sha256").hex())
 
     def of_address(self, rule: Rule, *who: str) -> list[Bucket]:
-        """Return the bucket in which the tries of the caller's IP address are counted. The list is empty if the call
-        did not come through the gateway, because then there is no IP address."""
+        """Return the bucket in which the attempts from the caller's IP address are counted. The list is empty if the
+        call did not come through the gateway, because then there is no IP address."""
         address = request_context.address.get()
         return [self.bucket(rule, subscriber(address), *who)] if address else []
 
@@ -100,11 +101,11 @@ class NoticeKeys:
     thousand a second would need about 25 years to find one.
 
     Each code is calculated from the id of its notice with a key. So somebody who reads the database cannot use the
-    code, and if a notice is sent again, its code is the same. While ONEHALL_COOKIE_KEY is being changed, codes that
-    were made with the old key work, too.
+    code, and if a notice is sent again, its code is the same. During rotation of ONEHALL_COOKIE_KEY, codes that were
+    made with the old key work, too.
 
     People must be able to type the code, because a text message cannot contain a link of its own. Its template has a
-    fixed address, and variables of at most six characters (Tencent Cloud, "template variables").
+    fixed URL, and variables of at most six characters (Tencent Cloud, "template variables").
     """
 
     def __init__(self, cookie_key: str, other_key: str | None = None) -> None:

@@ -1,4 +1,5 @@
-"""The metrics that only the service `identity` has."""
+"""The Prometheus metrics of the service `identity`. In their names, "seal" means adding an entry to the audit log's
+hash chain, and a "look report" is a citizen's dispute of a data access."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Makes and checks the hashes of passwords, with argon2id (RFC 9106).
+"""Password hashing and verification with argon2id (RFC 9106).
 
 Call these functions through `offload` and never inside a transaction, because each takes about 25 ms.
 """
@@ -15,8 +15,8 @@ from services.identity.accounts.domain import MAX_PASSWORD
 # long. On larger machines, these values can be raised: each password gets a new hash at its next sign-in
 hasher = PasswordHasher(memory_cost=19_456, time_cost=2, parallelism=1)
 
-# if a user name is unknown, the password is checked against this hash. So the answer takes the same time as for a known
-# one
+# if a user name is unknown, the password is checked against this hash. Against timing attacks: the response takes the
+# same time as for a known one
 NOBODY = "$argon2id$v=19$m=19456,t=2,p=1$ifY5t4p12n4DzyfVYQBULA$g6uKZFwVbSuRLw2f3vK9lwyOyr74YmZfYeyvFBNkEJU"
 
 

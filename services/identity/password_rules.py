@@ -1,5 +1,5 @@
-"""Refuses bad passwords: those that are too short, that many people use, or that contain data about the person (NIST SP
-800-63B-4, section 3.1.1.2).
+"""Password policy. Rejects passwords that are too short, that many people use, or that contain data about the person
+(NIST SP 800-63B-4, section 3.1.1.2).
 
 No kinds of characters are required, because the same standard forbids such rules. Instead, the library zxcvbn (Wheeler,
 USENIX Security 2016) estimates how soon somebody would guess the password. It knows 30,000 leaked passwords, names,
@@ -20,7 +20,7 @@ from services.identity.accounts.domain import MAX_PASSWORD
 MIN_LENGTH = 8
 MIN_SCORE = 2
 """The lowest score from zxcvbn that a password must have. It means that a million guesses are not enough to find it.
-Guesses are also limited at the sign-in."""
+Guesses are also rate-limited at the sign-in."""
 
 _ESTIMATED = 72
 """How many characters of a password zxcvbn gets. More characters only make the password harder to guess."""

@@ -1,4 +1,4 @@
-"""Describes the clients of the platform's own programs, for production and for local platforms."""
+"""The first-party OAuth clients of the platform's own components, for production and for local platforms."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from services.identity.clients.domain import (
 NAMES: Final = ("notify", "web", "hall", "app-pages", "kiosk")
 
 PERSONAL: Final = ("openid", "profile", "email", "offline_access", "cases")
-"""The scopes of programs that people use themselves, such as the pages and the kiosk."""
+"""The scopes of clients that people use themselves, such as the pages and the kiosk."""
 
 
 def clients_of(base_url: str, secret_hashes: Mapping[str, str]) -> tuple[Client, ...]:
-    """Return the clients of the platform's own programs for which there is a secret in `secret_hashes`. With `web`, the
-    client of the kiosk is returned, too, which needs no secret."""
+    """Return the clients of the platform's own components for which there is a secret in `secret_hashes`. With `web`,
+    the client of the kiosk is returned, too, which needs no secret."""
     made = []
     if "notify" in secret_hashes:
         made.append(notify(secret_hashes["notify"]))
@@ -39,7 +39,7 @@ def clients_of(base_url: str, secret_hashes: Mapping[str, str]) -> tuple[Client,
 
 def notify(secret_hash: str) -> Client:
     """Return the client of the service `notify`, which asks this service for people's phone numbers and email
-    addresses. It signs in with its own token, like any other program."""
+    addresses. It authenticates with its own token, like any other client."""
     return Client(
         "notify",
         "消息服务",
@@ -59,8 +59,8 @@ def hall(secret_hash: str, base_url: str) -> Client:
 
 
 def app_pages(secret_hash: str, base_url: str) -> Client:
-    """Return the client of the pages at `/app/`. Its id is not `app`, because that is the program on people's phones.
-    That one is a public client, which has no secret."""
+    """Return the client of the pages at `/app/`. Its id is not `app`, because that is the native app on people's
+    phones. That one is a public client, which has no secret."""
     return _pages("app-pages", "app", "掌上政务", secret_hash, f"{base_url}/app")
 
 

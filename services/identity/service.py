@@ -1,4 +1,4 @@
-"""The service `identity` itself. It joins the remote calls and timers of all its parts, and adds some that belong to
+"""The Nameko service `identity`. It combines the RPC methods and timers of all its parts, and adds some that belong to
 none of them."""
 
 from __future__ import annotations
@@ -108,11 +108,11 @@ class IdentityService(
 
     @timer(interval=5)
     def watch_broker(self) -> None:
-        """Close connections to the message broker that must not stay open. This also runs if no program is connected,
-        because an alert must be sent when the broker has not answered for a long time."""
+        """Close connections to the message broker that must not stay open. This also runs if no client is connected,
+        because an alert must be sent when the broker has not responded for a long time."""
         with self.database.transaction() as transaction:
             clients = queries.list_subscribers(transaction)
-        # do this outside the transaction, because the broker may take long to answer
+        # do this outside the transaction, because the broker may take long to respond
         self.connection_closer.check(clients, clock.now())
 
     @timer(interval=scaled(60))

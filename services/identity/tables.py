@@ -1,5 +1,5 @@
-"""The tables that several parts of `identity` use. Of secrets, only the SHA-256 hash is stored. Tokens and keys are
-encrypted (see the module `sealing`)."""
+"""The SQLAlchemy tables that several parts of `identity` use. Of secrets, only the SHA-256 hash is stored. Tokens and
+keys are encrypted (see the module `encryption`); in table and column names, "sealed" means encrypted."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ accounts = Table(
     Column("username", Text, nullable=False, unique=True),  # in the spelling of `normalize_username`
     Column("password_hash", Text),  # null if nobody can sign in: the account of a ward
     Column("name", Text, nullable=False),
-    Column("email", Text),  # plain text of older accounts, until it is sealed in `identifiers`
+    Column("email", Text),  # plaintext of older accounts, until encrypted in `identifiers`
     Column("locale", Text, nullable=False),
     Column("roles", Words, nullable=False),
     Column("paused_roles", Words, nullable=False, server_default="{}"),  # see `Account.paused_roles`
@@ -45,7 +45,7 @@ accounts = Table(
     Column("disabled_at", Moment),
     Column("language_chosen", Boolean, nullable=False, server_default="false"),
     Column("large_text", Boolean),  # null until the person has chosen
-    # only set if the account was closed because it was joined to another account of the same person: the id of that
+    # only set if the account was closed because it was merged into another account of the same person: the id of that
     # account, which has all its data now (`persons.joining`)
     Column("joined_to", Text),
 )
@@ -143,8 +143,8 @@ pushed_requests = Table(
     Column("answer", LargeBinary),  # encrypted; the browser may come again for it
 )
 
-# the signed assertions with which clients have authenticated. Each is kept until it would have expired, so that it
-# works only once
+# the signed assertions with which clients have authenticated. Each is stored until it would have expired, to prevent
+# replay
 client_assertions = Table(
     "client_assertions",
     metadata,
@@ -176,11 +176,11 @@ token_families = Table(
     Column("claims", JSONB(none_as_null=True)),
     Column("amr", Words, nullable=False, server_default="{pwd}"),
     Column("sid", Text, index=True),
-    # hashes, made with a key, of the data about the person that the client has read, in ID tokens and from userinfo
+    # HMACs of the personal data that was disclosed to the client, in ID tokens and from userinfo
     Column("told", Words, nullable=False, server_default="{}"),
 )
 
-# a used token is kept until its family ends, so that a second use is noticed
+# a used token is stored until its family ends, for reuse detection
 refresh_tokens = Table(
     "refresh_tokens",
     metadata,
@@ -188,7 +188,7 @@ refresh_tokens = Table(
     Column("family_id", Text, ForeignKey("token_families.id", ondelete="CASCADE"), nullable=False, index=True),
     Column("expires_at", Moment, nullable=False),
     Column("spent_at", Moment),
-    Column("successor", LargeBinary),  # only for a used token: the next token, sealed with this one
+    Column("successor", LargeBinary),  # used tokens only: the next token, encrypted with this one
 )
 
 revoked_access_tokens = Table(
@@ -209,7 +209,8 @@ signing_keys = Table(
     Column("current_from", Moment, nullable=False),
 )
 
-# the public parts of keys that are no longer published. Old ID tokens can still say who is meant with them
+# the public parts of retired keys, which are no longer published. With them, old ID tokens still work as
+# `id_token_hint`
 former_signing_keys = Table(
     "former_signing_keys",
     metadata,
@@ -225,8 +226,8 @@ sealed_secrets = Table(
     Column("sealed", LargeBinary, nullable=False),
 )
 
-# proofs with which clients have shown that they have a key (DPoP). Each is kept as long as it would be accepted, so
-# that it works only once
+# DPoP proofs, with which clients have shown that they have a key. Each is stored as long as it would be accepted, to
+# prevent replay
 dpop_proofs = Table(
     "dpop_proofs",
     metadata,

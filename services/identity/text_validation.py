@@ -1,4 +1,4 @@
-"""Checks which texts can be stored and shown, and compares names."""
+"""Text validation: checks which texts can be stored and shown, and compares names."""
 
 from __future__ import annotations
 

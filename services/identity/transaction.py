@@ -1,8 +1,8 @@
-"""What the functions of this service need to know about a call: who makes it, when, and with which settings and keys.
-They get all this as one argument.
+"""The request context of this service's functions: who calls, when, and with which settings and keys. They get all this
+as one argument.
 
-Most functions need one transaction in the database, and get a `Transaction`. A function that checks a password or asks
-another server gets a `Call` instead, and opens several transactions. So it keeps no database connection while it waits.
+Most functions need one transaction in the database, and get a `Transaction`. A function that checks a password or calls
+another server gets a `Call` instead, and opens several transactions. So it holds no database connection while it waits.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ class _Context:
 @dataclass(frozen=True)
 class Transaction(_Context):
     """The caller, the time, the settings and the keys for a function of this service, together with one open
-    transaction in the database. All changes that are made with `session` are saved together, or none of them."""
+    transaction in the database. All changes that are made with `session` are committed atomically."""
 
     session: Session
 

@@ -1,2 +1,2 @@
-"""The service `notify`. It sends people messages by inbox, mail, text message and other channels, and keeps their
-texts, people's preferences, and whether each message was sent."""
+"""The notification service `notify`. It sends people messages by inbox, email, SMS and other channels, and stores the
+templates, people's preferences, and the delivery status of each message."""

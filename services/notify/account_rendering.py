@@ -1,5 +1,5 @@
-"""Writes messages about an account itself: one-time codes and security notices. They are sent whatever the person's
-preferences are, and operators cannot change their texts."""
+"""Renders messages about an account itself: one-time codes (OTP) and security notices. They are sent whatever the
+person's preferences are, and operators cannot change their templates."""
 
 from __future__ import annotations
 
@@ -24,8 +24,7 @@ def render_code(locale: str, code: str, minutes: int) -> Text:
 
 
 def render_short_code(locale: str, code: str, minutes: int) -> Text:
-    """Return a text message with a one-time code. This is for providers that take any text, and not only approved
-    ones."""
+    """Return an SMS with a one-time code. This is for providers that take any text, and not only approved ones."""
     return Text("", wording_of(locale).sms[CODE].render(code=code, minutes=minutes))
 
 

@@ -1,4 +1,4 @@
-"""A client for the gateway's API. It signs in as the program `notify`."""
+"""An HTTP client for the gateway's API. It authenticates as the OAuth client `notify` (client credentials grant)."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class ApiSettings(ProcessSettings):
 
 
 class ApiUnavailable(Exception):
-    """Raised when the gateway's API cannot answer now. The argument says what went wrong, for the log."""
+    """Raised when the gateway's API is unavailable. The argument says what went wrong, for the log."""
 
 
 class Api:
@@ -42,14 +42,14 @@ class Api:
         self._token: tuple[str, float] = ("", 0)
 
     def get(self, path: str) -> httpx2.Response:
-        """Read a page of the API that needs no access token."""
+        """Send a GET request that needs no access token."""
         return self._http.get(path)
 
     def post(self, path: str, content: dict[str, Any]) -> httpx2.Response:
-        """Send a POST request with the access token of the program `notify`."""
+        """Send a POST request with the access token of the client `notify`."""
         answer = self._post(path, content)
         if answer.status_code == httpx2.codes.UNAUTHORIZED:
-            # a key was changed, or the token was revoked early
+            # a key was rotated, or the token was revoked early
             self._token = ("", 0)
             answer = self._post(path, content)
         return answer
@@ -59,7 +59,7 @@ class Api:
         return self._http.post(path, json=content, headers=headers)
 
     def _access_token(self) -> str:
-        """Return an access token for the program `notify` (RFC 6749, section 4.4). A token is reused until one minute
+        """Return an access token for the client `notify` (RFC 6749, section 4.4). A token is cached until one minute
         before it expires."""
         known, until = self._token
         if self._now() < until:

@@ -123,7 +123,7 @@ def tell_rater(session: Session, envelope: Envelope) -> None:
 
 
 def tell_of_draft(session: Session, envelope: Envelope) -> None:
-    """Tell the owner of a draft by inbox and mail that it expires soon, or that it was deleted."""
+    """Notify the owner of a draft by inbox and mail that it expires soon, or that it was deleted."""
     event = envelope.data
     if not isinstance(event, DraftEvent):
         raise TypeError(f"{envelope.type} is about no draft")
@@ -132,7 +132,7 @@ def tell_of_draft(session: Session, envelope: Envelope) -> None:
 
 
 def tell_of_item(session: Session, envelope: Envelope) -> None:
-    """Tell somebody that they can apply for a service now. They have asked for this message."""
+    """Notify somebody that they can apply for a service now. They have asked for this message."""
     event = envelope.data
     if not isinstance(event, ApplyNow):
         raise TypeError(f"{envelope.type} is about no service")
@@ -150,7 +150,8 @@ def remind(session: Session, envelope: Envelope) -> None:
 
 
 def tell_of_shared(session: Session, envelope: Envelope) -> None:
-    """Tell an officer that several cases were given to them at once. They get one message for all of these cases."""
+    """Notify an officer that several cases were assigned to them at once. They get one message for all of these
+    cases."""
     event = envelope.data
     if not isinstance(event, WorkShared):
         raise TypeError(f"{envelope.type} gives nobody several cases")
@@ -159,8 +160,8 @@ def tell_of_shared(session: Session, envelope: Envelope) -> None:
 
 
 def tell_writer(session: Session, envelope: Envelope) -> None:
-    """Tell a person who has written to a department what has happened with this message. They get this news on the same
-    channels as news of a case."""
+    """Notify a person who has written to a department of what has happened with this message. The channels are the same
+    as for notifications about a case."""
     event = envelope.data
     if not isinstance(event, MessageEvent):
         raise TypeError(f"{envelope.type} is about no message")
@@ -177,8 +178,8 @@ def welcome(session: Session, envelope: Envelope) -> None:
 
 
 def tell_account(session: Session, envelope: Envelope) -> None:
-    """Tell the owner of an account by inbox and mail that somebody else has claimed to have their personal details, or
-    that their report about this was answered."""
+    """Notify the owner of an account by inbox and mail that somebody else has claimed to have their personal details,
+    or that their report about this was answered."""
     store.tell(session, _about_account(envelope), DEFAULT_CHANNELS)
 
 
@@ -188,7 +189,7 @@ def forget_recipient(session: Session, envelope: Envelope) -> None:
 
 
 def join_recipient(session: Session, envelope: Envelope) -> None:
-    """Move the messages of a former account to the account that the same person has now."""
+    """Move the messages of a previous account to the account that the same person has now."""
     event = envelope.data
     if isinstance(event, AccountsJoined):
         store.move(session, event.former, event.account)

@@ -1,5 +1,5 @@
-"""The settings of the other sites, such as WeChat, where departments may also post their bulletins. The service
-`notify` offers these sites to departments, and the sender posts there."""
+"""The settings for cross-posting: the other sites, such as WeChat, where departments may also post their bulletins. The
+service `notify` offers these sites to departments, and the sender posts there."""
 
 from __future__ import annotations
 

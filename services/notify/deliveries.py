@@ -1,4 +1,5 @@
-"""Constants and SQL statements for deliveries. The sender, receipts and mails that came back all use them."""
+"""Constants and SQL statements for deliveries: status, advisory locks, and fallback to another channel. The sender,
+delivery receipts and bounce handling all use them."""
 
 from __future__ import annotations
 
@@ -14,7 +15,8 @@ from services.notify.preferences.topics import DIGEST, ENDED_BY, PROGRESS, URGEN
 PENDING, SENT, FAILED = "pending", "sent", "failed"
 
 NEWS = ""
-"""The kind of deliveries about events, such as news of a case. Other kinds are one-time codes and security notices."""
+"""The kind of deliveries about events, such as notifications about a case. Other kinds are one-time codes and security
+notices."""
 
 OF_ACCOUNTS = (NEWS, DIGEST)
 """The kinds of deliveries whose recipient is an account. For one-time codes and security notices, the column
@@ -22,8 +24,8 @@ OF_ACCOUNTS = (NEWS, DIGEST)
 
 
 class Way(NamedTuple):
-    """How a message is sent: its kind and its channel. In the database, both are one word: `code-sms` for a code by
-    text message, or only `mail` for news by mail."""
+    """How a message is sent: its kind and its channel. In the database, both are one string: `code-sms` for a code by
+    SMS, or only `mail` for a notification by email."""
 
     kind: str
     channel: str
@@ -39,8 +41,8 @@ class Way(NamedTuple):
 
 
 TEXT_SECONDS: Final = 300
-"""How often we check whether a refused text was corrected, in seconds. Only news that cannot be sent on another channel
-waits for this."""
+"""How often we check whether a refused text was corrected, in seconds. Only notifications that cannot be sent on
+another channel wait for this."""
 
 TEXT_REFUSED: Final = "text"
 """The first word of `last_error` for a message whose text a provider has refused."""
@@ -50,18 +52,18 @@ LONG_OUTAGE: Final = "away too-long"
 
 
 _LOCKS = 7_251_011
-"""The first of the two numbers that name an advisory lock on failed news. It only has to differ from that of other such
-locks in notify's database."""
+"""The first of the two numbers that name an advisory lock on failed notifications. It only has to differ from that of
+other such locks in notify's database."""
 
 _LOCK_OF = "hashtext(CAST(event_id AS text) || recipient) & 255"
 
 IS_HELD: Final = f"pg_try_advisory_xact_lock({_LOCKS}, {_LOCK_OF})"
 """An SQL condition that does the same for a delivery as `hold`, but does not wait: it is false while another
-transaction settles this news."""
+transaction settles this notification."""
 
-# two transactions must not both think that the other one's message may still arrive: then nobody would send the news
-# on the next channel. Many events share a lock, because the server has room for some thousand locks only, and a mail
-# server may refuse everything at once
+# two transactions must not both think that the other one's message may still arrive: then nobody would send the
+# notification on the next channel. Many events share a lock, because the server has room for some thousand locks only,
+# and a mail server may refuse everything at once
 _LOCK = text(
     f"""
     SELECT pg_advisory_xact_lock({_LOCKS}, key) FROM (
@@ -76,8 +78,8 @@ _LOCK = text(
 # adds a delivery on the next channel that this event has not used yet. The message has not arrived before, so nobody
 # gets it twice. Extra channels do not count as used, because a notice disappears with one touch and may never be seen.
 # A delivery that failed on an extra channel is not replaced, because it only came in addition to the chosen channels.
-# Several events of one case keep their order. In place of a digest, its news is sent: of the progress of one case only
-# the newest, because a digest may list a whole week
+# Several events of one case keep their order. In place of a digest, its notifications are sent: of the progress of one
+# case only the newest, because a digest may list a whole week
 _FALL_BACK = text(
     """
     WITH given_up AS (
@@ -147,20 +149,21 @@ _WAIT = text(
 
 
 def settle_listed(session: Session, digests: Sequence[str]) -> None:
-    """Give all news that these digests have listed the same outcome as the digest itself: sent or failed."""
+    """Give all notifications that these digests have listed the same outcome as the digest itself: sent or failed."""
     if digests:
         session.execute(_SETTLE_LISTED, {"ids": list(digests)})
 
 
 def hold(session: Session, failing: Sequence[str]) -> None:
-    """Lock the news of these deliveries until the transaction ends. Call this before anything else, if deliveries are
-    marked as failed and `fall_back` is called for them."""
+    """Lock the notifications of these deliveries until the transaction ends. Call this before anything else, if
+    deliveries are marked as failed and `fall_back` is called for them."""
     session.execute(_LOCK, {"ids": list(failing)})
 
 
 def fall_back(session: Session, given_up: Sequence[str], away: Collection[str] = ()) -> None:
-    """Send news that could not be delivered on the next channel that has a provider and is not `away`. If there is none
-    left, the news waits where it may still arrive: until a refused text is corrected, or until an outage is over.
+    """Channel fallback: send notifications that could not be delivered on the next channel that has a provider and is
+    not in `unavailable`. If there is none left, a notification waits where it may still arrive: until a refused text is
+    corrected, or until an outage is over.
 
     A letter is sent without having been chosen only if the person must do something.
     """
@@ -172,15 +175,15 @@ def fall_back(session: Session, given_up: Sequence[str], away: Collection[str] =
 
 
 def _wait_for_repair(session: Session, given_up: Sequence[str]) -> None:
-    """Let news wait again whose text was refused or whose provider was down, unless it goes on another channel.
-    `given_up` has the ids of its deliveries."""
+    """Requeue notifications whose text was refused or whose provider was down, unless they go on another channel.
+    `failed` has the ids of their deliveries."""
     values = {"ids": list(given_up), "wait": TEXT_SECONDS, "extra": list(EXTRA_CHANNELS), "digest": DIGEST}
     session.execute(_WAIT, values | {"outage": LONG_OUTAGE})
 
 
 def is_over(delivery: str) -> str:
-    """Return an SQL condition that is true if later news has replaced the news of a delivery (`ENDED_BY`). `delivery`
-    is the name of its row in the statement.
+    """Return an SQL condition that is true if a later notification has superseded that of a delivery (`ENDED_BY`).
+    `delivery` is the name of its row in the statement.
 
     The condition is a scalar subquery, because for an `EXISTS` PostgreSQL would read all messages, and keep them in a
     hash table.
@@ -198,8 +201,9 @@ def is_over(delivery: str) -> str:
 
 
 def has_left_digest(listed: str) -> str:
-    """Return an SQL condition that is true if news that a digest lists has gone on another channel, or will. So has
-    progress of a case whose later progress has (`fall_back`). `listed` is the name of its row in the statement."""
+    """Return an SQL condition that is true if a notification that a digest lists has gone on another channel, or will.
+    So has progress of a case whose later progress has (`fall_back`). `listed` is the name of its row in the
+    statement."""
     passing, extra = (", ".join(f"'{word}'" for word in words) for words in (events_of([PROGRESS]), EXTRA_CHANNELS))
     return f"""
     EXISTS (

@@ -1,7 +1,7 @@
-"""Saves the receipts of providers: their reports on whether a message that they have taken has arrived.
+"""Saves delivery receipts: providers' reports on whether a message that they have accepted has arrived.
 
 Receipts may come twice, late, in any order, before the sender has marked the message as sent, or for a message that is
-not ours. So each message gets one final state, and only from the provider that has taken it.
+not ours. So each message gets one final state, and only from the provider that has accepted it.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from services.notify.preferences.topics import DIGESTS
 log = logging.getLogger(__name__)
 
 UNDELIVERED = "undelivered"
-"""The first word of `last_error` for a message that a provider has taken, but that did not arrive."""
+"""The first word of `last_error` for a message that a provider has accepted, but that did not arrive."""
 
 
 _NAMED = """
@@ -83,7 +83,8 @@ def _values(receipts: Sequence[Receipt]) -> dict[str, Any]:
 
 
 def settle(session: Session, receipts: Sequence[Receipt]) -> Sequence[Any]:
-    """Save what receipts say about messages, as `note` does. News that did not arrive is then sent on the next channel.
+    """Save what receipts say about messages, as `save_receipts` does. A notification that did not arrive is then sent
+    on the next channel.
 
     A one-time code is not sent on another channel. The person who waits for it asks for a new one, and chooses the
     channel.

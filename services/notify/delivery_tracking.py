@@ -1,4 +1,5 @@
-"""Shows whether each message was sent: to citizens, to staff who may see the case, and to operators."""
+"""Delivery tracking: shows the status of each message to citizens, to staff who may see the case, and to operators, who
+can retry failed ones."""
 
 from __future__ import annotations
 
@@ -103,8 +104,8 @@ _FIND = text(
     ORDER BY created_at DESC, id LIMIT :most
     """  # noqa: S608 - no value is in it
 )
-# after the last attempt, `next_attempt_at` says when it was made. In the first minutes every failure counts, so
-# that operators hear of a provider that refuses everything, although people are told on another channel
+# after the last attempt, `next_attempt_at` says when it was made. In the first minutes every failure counts, so that
+# operators hear of a provider that refuses everything, although people are notified on another channel
 _COUNT_GIVEN_UP = text(
     f"""
     SELECT count(*) FROM deliveries
@@ -133,9 +134,9 @@ _PRUNE_BATCH = 5_000
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """The conditions of a search for messages. A field that is None sets no condition.
+    """The filters of a search for messages. A field that is None sets no condition.
 
-    `untold` leaves out messages whose recipient was told the same on another channel, or will be.
+    `untold` leaves out messages whose recipient was notified of the same on another channel, or will be.
     """
 
     number: str | None = None
@@ -162,8 +163,8 @@ def list_of_case(session: Session, actor: Actor, number: str, case: Mapping[str,
 
 
 def list_given_up(session: Session, actor: Actor) -> dict[str, Any]:
-    """List for operators the messages that were given up and reached nobody on another channel, the newest first, and
-    the texts that a provider refuses."""
+    """List for operators the messages that have failed for good and reached nobody on another channel, the newest
+    first, and the texts that a provider refuses."""
     _require_operator(actor)
     return {
         "items": [_view(row) | {"number": row.number} for row in find(session, Wanted(failed=True, untold=True))],
@@ -181,8 +182,8 @@ def list_given_up(session: Session, actor: Actor) -> dict[str, Any]:
 
 
 def retry_given_up(session: Session, actor: Actor, ids: Sequence[str]) -> int:
-    """Send messages again that were given up. Return how many there are. Only operators can ask for this. Raise
-    `NotPermitted` for everybody else."""
+    """Retry failed messages. Return how many there are. Only operators can ask for this. Raise `NotPermitted` for
+    everybody else."""
     _require_operator(actor)
     return retry(session, [each for each in ids[:MOST] if _is_uuid(each)])
 
@@ -204,12 +205,12 @@ def find(session: Session, wanted: Wanted) -> Sequence[Any]:
 
 
 def count_given_up(session: Session) -> int:
-    """Return how many messages were given up in the last hour and have still not reached their recipients."""
+    """Return how many messages have failed for good in the last hour and have still not reached their recipients."""
     return int(session.execute(_COUNT_GIVEN_UP, {"extra": list(EXTRA_CHANNELS)}).scalar_one())
 
 
 def retry(session: Session, ids: Sequence[str]) -> int:
-    """Send messages with these ids again if they were given up. Return how many there are."""
+    """Retry the messages with these ids if they have failed. Return how many there are."""
     return int(session.execute(_RETRY, {"ids": list(ids)}).rowcount)
 
 
@@ -222,7 +223,8 @@ def prune(database: Database, days: int) -> None:
 
 
 def reason_of(error: str | None) -> str | None:
-    """Return why the last attempt to send a message failed, with the server's answer if there is one: `refused 550`."""
+    """Return why the last attempt to send a message failed, with the server's response if there is one: `refused
+    550`."""
     if error is None:
         return None
     word, _, answer = error.partition(" ")

@@ -1,4 +1,5 @@
-"""Reads people's addresses and the names of service items from the API. Addresses are never stored here."""
+"""An API client for people's contact details, the states of cases and the names of service items. Names are cached;
+contact details are never stored here."""
 
 from __future__ import annotations
 
@@ -26,7 +27,7 @@ _AT_A_TIME = 100
 
 
 class DirectoryUnavailable(ApiUnavailable):
-    """Raised when the API cannot answer now with addresses, names or the states of cases."""
+    """Raised when the API is unavailable for contact details, names or the states of cases."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,8 +70,8 @@ class Directory:
         self._names_pause = 0.0
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
-        """Return the contact data of several people with one call. Somebody who is missing in the answer has no account
-        any more.
+        """Return the contact data of several people with one request. Somebody who is missing from the result has no
+        account any more.
 
         Raise `DirectoryUnavailable`.
         """
@@ -80,12 +81,12 @@ class Directory:
             raise DirectoryUnavailable(f"contacts: {error!r}") from error
 
     def standings(self, numbers: Collection[str]) -> dict[str, Standing]:
-        """Return the state of several cases, and of messages to departments, by their numbers. This takes one call.
+        """Return the state of several cases, and of messages to departments, by their numbers. This takes one request.
         Raise `DirectoryUnavailable`."""
         try:
             answer = self._api.post("/api/v1/contacts/cases", {"numbers": sorted(numbers)})
             if answer.status_code == httpx2.codes.NOT_FOUND:
-                # while an upgrade rolls, the gateway may be older
+                # during a rolling upgrade, the gateway may be older
                 return {}
             found = answer.raise_for_status().json()
             helpers = {helper for fields in found.values() for helper in (fields.get("helpers") or {}).values()}
@@ -95,8 +96,8 @@ class Directory:
             raise DirectoryUnavailable(f"cases: {error!r}") from error
 
     def helpers_of(self, numbers: Collection[str]) -> dict[str, Mapping[str, str]]:
-        """Return who has acted for the applicants of these cases (`Standing.helpers`). If the API cannot answer, nobody
-        is named."""
+        """Return who has acted for the applicants of these cases (`CaseState.helpers`). If the API is unavailable,
+        nobody is named."""
         try:
             return {number: standing.helpers for number, standing in self.standings(numbers).items()}
         except DirectoryUnavailable as error:
@@ -106,15 +107,15 @@ class Directory:
     def postal_addresses(
         self, subjects: Collection[str], printer: Mapping[str, str | None]
     ) -> dict[str, dict[str, str]]:
-        """Return people's postal addresses for letters, with one call. `printer` says which officer prints them. Raise
-        `DirectoryUnavailable`."""
+        """Return people's postal addresses for letters, with one request. `printer` says which officer prints them.
+        Raise `DirectoryUnavailable`."""
         try:
             answer = self._api.post(
                 "/api/v1/contacts/letters", {"subjects": sorted(subjects), "printer": dict(printer)}
             )
             return dict(answer.raise_for_status().json())
         except (httpx2.HTTPError, ValueError, TypeError) as error:
-            # without the text of the error, which may repeat the answer
+            # without the text of the error, which may repeat the response
             raise DirectoryUnavailable(f"postal addresses: {type(error).__name__}") from error
 
     def case_addresses(self, numbers: Collection[str], printer: Mapping[str, str | None]) -> dict[str, str]:
@@ -152,8 +153,8 @@ class Directory:
             raise DirectoryUnavailable(f"staff: {error!r}") from error
 
     def mark_unreachable(self, accounts: Mapping[str, datetime]) -> None:
-        """Tell the service `identity` which accounts have an email address that does not exist, each with the time of
-        the mail that came back.
+        """Report to the service `identity` which accounts have an email address that does not exist, each with the time
+        of the mail that bounced.
 
         Raise `DirectoryUnavailable`.
         """
@@ -162,7 +163,7 @@ class Directory:
             for start in range(0, len(marks), _AT_A_TIME):
                 answer = self._api.post("/api/v1/contacts/unreachable", {"mails": marks[start : start + _AT_A_TIME]})
                 if answer.status_code == httpx2.codes.UNPROCESSABLE_CONTENT:
-                    # raise no error, because the caller would then repeat the same call for ever
+                    # raise no error, because the caller would then repeat the same request for ever
                     log.error(
                         "%d accounts have an email address that does not work, but the API refuses to mark it as wrong",
                         len(accounts),
@@ -173,7 +174,7 @@ class Directory:
             raise DirectoryUnavailable(f"unreachable: {type(error).__name__}") from error
 
     def locale_of(self, subject: str) -> str:
-        """Return the language of an account, or the default language if the API cannot answer."""
+        """Return the language of an account, or the default language if the API is unavailable."""
         try:
             contact = self.contacts([subject]).get(subject)
         except DirectoryUnavailable as error:
@@ -184,7 +185,7 @@ class Directory:
     def item_names(self, item: str) -> ItemNames:
         """Return the name of a service item in each language.
 
-        While the API answers, the name is at most five minutes old. Otherwise, the last known name is returned.
+        The name is cached, with a TTL of five minutes. While the API is unavailable, the last known name is returned.
         """
         names, until = self._names.get(item, ({}, 0.0))
         if self._now() < max(until, self._names_pause):

@@ -1,4 +1,4 @@
-"""Lists the channels on which people get messages, with the properties of each.
+"""The notification channels, with the properties of each.
 
 SQL statements, texts and receipts use this list. For a new channel, `tests/unit/notify/test_channels.py` says what is
 still missing.
@@ -34,9 +34,9 @@ class Channel:
     - `is_default`: it is used for people who have chosen nothing, and they can switch it off as a whole.
     - `is_extra`: it is used in addition to the chosen channels. Most people have no address there, which is no failure.
       Its only provider has the same name.
-    - `is_fallback`: it is used for news that another channel could not deliver, in the order of `CHANNELS`.
+    - `is_fallback`: it is used for notifications that another channel could not deliver, in the order of `CHANNELS`.
     - `is_by_hand`: people send its messages. So they take longer, and disturb nobody at night. If the person has not
-      chosen this channel, it is used only for urgent news.
+      chosen this channel, it is used only for urgent notifications.
     - `rings`: a phone rings for each message, which wakes people at night. It does not for most mails.
     - `has_own_texts`: operators may write texts for this channel alone.
     - `has_number`: its approved texts have a field for the number of the case.
@@ -102,5 +102,5 @@ FALLBACKS: Final = tuple(name for name, channel in CHANNELS.items() if channel.i
 BY_HAND: Final = tuple(name for name, channel in CHANNELS.items() if channel.is_by_hand)
 
 NEWS_CHANNELS: Final = (*DEFAULT_CHANNELS, *EXTRA_CHANNELS)
-"""The channels on which people get news of cases: the default ones and the extra ones. People get no news about a topic
-that they have switched off on all of these channels."""
+"""The channels on which people get notifications about cases: the default ones and the extra ones. People get no
+notifications about a topic that they have switched off on all of these channels."""

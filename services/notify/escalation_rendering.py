@@ -1,4 +1,4 @@
-"""Writes the message that lists escalations for staff once a working day."""
+"""Renders the digest that lists escalations for staff once a working day."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ Entry = tuple[Topic, ItemNames]
 
 
 def render_work(entries: Sequence[Entry], locale: str, base_url: str, name: str, form: Form) -> Text:
-    """Write the daily list of escalations. A mail has the whole list, and a shorter message only a subject and a
+    """Render the daily list of escalations. A mail has the whole list, and a shorter message only a subject and a
     link."""
     words = wording_of(locale).work
     parts = _in_parts(entries, tuple(words.parts))
@@ -51,7 +51,7 @@ def _days_late(entry: Entry) -> int:
 
 
 def _list(entries: Sequence[Entry], locale: str, base_url: str) -> Iterable[str]:
-    """Write the entries of one part of the daily list, with a paragraph for each page to which they link. Entries for
+    """Render the entries of one part of the daily list, with a paragraph for each page to which they link. Entries for
     operators have no link, because the mail ends with one to their page."""
     by_link: dict[str, list[Entry]] = {}
     for entry in entries:

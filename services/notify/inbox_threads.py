@@ -1,4 +1,4 @@
-"""Reads the inbox as its page shows it: messages about the same matter are one thread, with the newest one in front.
+"""Reads the inbox as threads, with cursor pagination: related messages are one thread, with the newest one in front.
 
 Messages about one case, or about one message to a department, have the same number and are one thread. So are all
 messages about the security of the account. Any other message is a thread by itself.
@@ -26,8 +26,8 @@ MOST_OLDER: Final = 20
 """How many older messages of a thread are shown behind the newest one at most."""
 
 _SAME_CASE: Final = f"{{a}}.number = {{b}}.number AND '{SHARED}' NOT IN ({{a}}.event, {{b}}.event)"
-"""The SQL condition that two messages are about the same case. Messages that several cases were given to an officer are
-left out, because their `number` is not that of a case, but a count."""
+"""The SQL condition that two messages are about the same case. Messages that several cases were assigned to an officer
+are left out, because their `number` is not that of a case, but a count."""
 
 _SAME_THREAD: Final = f"""(
     {{a}}.id = {{b}}.id OR ({_SAME_CASE}) OR ({{a}}.change IS NOT NULL AND {{b}}.change IS NOT NULL)
@@ -102,7 +102,7 @@ def open_inbox(session: Session, recipient: str, cursor: str | None, limit: int)
     at, last = read_cursor(cursor) or (None, None)
     values = {"recipient": recipient, "at": at, "id": last, "size": size, "older": MOST_OLDER}
     rows = session.execute(_OPEN, values).all()
-    # leave out a message whose event has no wording yet, so that the rest of the inbox can be shown
+    # leave out a message whose event has no template yet, so that the rest of the inbox can be shown
     said = [
         (row, words)
         for row, words in zip(rows, template_versions.find(session, rows), strict=True)

@@ -1,4 +1,4 @@
-"""The languages in which messages are written."""
+"""The locales in which messages are written (i18n), and the fallback between them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ DEFAULT_LOCALE = "zh-Hans"
 
 
 def closest(known: Iterable[str], wanted: str) -> str | None:
-    """Return the best of the `known` languages for a reader: the `wanted` one, else the same one in the other script,
-    else the first. Return None if there is none."""
+    """Return the best of the `known` languages for a reader: the `preferred` one, else the same one in the other
+    script, else the first. Return None if there is none."""
     family = wanted.partition("-")[0]
     return min(known, key=lambda each: (each != wanted, each.partition("-")[0] != family), default=None)

@@ -1,4 +1,4 @@
-"""Reads the one-time codes that have to be sent from the API. This happens at the moment of sending, and they are never
+"""An API client that fetches the one-time codes (OTP) to be sent. They are fetched at the moment of sending, and never
 stored here."""
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ class Code:
 
 @dataclass(frozen=True, slots=True)
 class Taken:
-    """An address for which somebody wanted a code, although it belongs to an account already. It gets a message that
+    """An address for which somebody requested a code, although it belongs to an account already. It gets a message that
     says so, instead of the code."""
 
     address: str
@@ -48,7 +48,7 @@ class CodeClient:
 
     def find(self, challenges: Set[str]) -> dict[str, Code | Taken | Asked]:
         """Return what has to be sent for each sign-in challenge: a code, or a message instead of it. If a challenge is
-        missing in the answer, nothing needs to be sent for it any more. Raise `ApiUnavailable`."""
+        missing from the result, nothing needs to be sent for it any more. Raise `ApiUnavailable`."""
         try:
             answer = self._api.post("/api/v1/codes", {"challenges": sorted(challenges)})
             codes = {challenge: _code(fields) for challenge, fields in answer.raise_for_status().json().items()}
@@ -65,7 +65,7 @@ class CodeClient:
             return {}
         answer = self._api.post(f"/api/v1/codes/{what}", {"challenges": sorted(challenges)})
         if answer.status_code == httpx2.codes.NOT_FOUND:
-            # a gateway of the former release, during an upgrade
+            # a gateway of the previous release, during an upgrade
             return {}
         found = answer.raise_for_status().json()
         return {
@@ -73,7 +73,7 @@ class CodeClient:
         }
 
     def confirm_sent(self, challenges: Collection[str]) -> None:
-        """Tell the API that codes were sent, so that it deletes them. Raise `ApiUnavailable`.
+        """Confirm to the API that codes were sent, so that it deletes them. Raise `ApiUnavailable`.
 
         The API also does this by itself within five minutes.
         """

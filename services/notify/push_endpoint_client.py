@@ -1,4 +1,5 @@
-"""Tells the service `identity` which browsers do not take notices any more."""
+"""An API client that reports to the service `identity` which web push endpoints (browsers) no longer accept
+notifications."""
 
 from __future__ import annotations
 
@@ -14,7 +15,7 @@ class EndpointClient:
         self._api = api
 
     def remove(self, endpoints: Sequence[str]) -> None:
-        """Tell the service `identity` that these browsers do not exist any more. `endpoints` are their ids. Raise
+        """Report to the service `identity` that these browsers do not exist any more. `endpoints` are their ids. Raise
         `ApiUnavailable`."""
         try:
             self._api.post("/api/v1/contacts/endpoints/gone", {"endpoints": list(endpoints)}).raise_for_status()

@@ -1,4 +1,4 @@
-"""Reads a person's inbox, page by page."""
+"""Reads a person's inbox, with cursor pagination."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ _LARGEST_PAGE = 100
 
 @dataclass(frozen=True, slots=True)
 class InboxPage:
-    """One page of the inbox. `rows` are rows of `store.messages`, the newest first. `said` has the text of each row,
-    and `next` is the cursor of the next page."""
+    """One page of the inbox. `rows` are rows of `store.messages`, the newest first. `contents` has the text of each
+    row, and `next` is the cursor of the next page."""
 
     rows: list[Any]
     said: list[Said]
@@ -37,7 +37,7 @@ def list_inbox(session: Session, recipient: str, cursor: str | None, limit: int)
     is_last = len(rows) <= size
     shown = rows[:size]
     after = None if is_last else write_cursor(rows[size - 1].at, rows[size - 1].id)
-    # leave out a message whose event has no wording yet, so that the rest of the inbox can be shown
+    # leave out a message whose event has no template yet, so that the rest of the inbox can be shown
     told_of = [
         (row, said) for row, said in zip(shown, template_versions.find(session, shown), strict=True) if said is not None
     ]

@@ -1,5 +1,5 @@
-"""Finds the invitation to rate that a person answers with a text message. It is the last one that the same provider
-has sent to them."""
+"""Finds the rating invitation to which a person replies by SMS. It is the last one that the same provider has sent to
+them."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def find_invitation(
     """Return the number of the case that a person was last invited to rate. Return None if there was no invitation in
     the `days` before their reply.
 
-    Only programs that may read contacts can call this. Raise `NotPermitted` for everybody else.
+    Only API clients that may read contacts can call this. Raise `NotPermitted` for everybody else.
     """
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("find_invitation")

@@ -1,5 +1,5 @@
-"""Checks the receipts that providers post to the gateway. A receipt is a provider's report on whether a message has
-arrived."""
+"""Authenticates and validates the callbacks in which providers post delivery receipts to the gateway. A receipt is a
+provider's report on whether a message has arrived."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def require_secret(given: str, expected: str) -> None:
 
 
 def read(provider: str, receipts: Sequence[dict[str, Any]]) -> list[Receipt]:
-    """Check the receipts that a provider has posted, and return them as objects. Raise `InvalidInput` if they are
+    """Validate the receipts that a provider has posted, and return them as objects. Raise `InvalidInput` if they are
     malformed."""
     if provider not in SECRETS:
         raise InvalidInput([{"pointer": "/provider", "rule": "enum", "value": list(SECRETS)}])

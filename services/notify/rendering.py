@@ -1,5 +1,5 @@
-"""Writes the texts of messages for all channels. The texts come from `templates/<locale>.yaml`, whose templates are
-compiled only once."""
+"""Renders messages for all channels from the Jinja templates in `templates/<locale>.yaml`, which are compiled only
+once."""
 
 from __future__ import annotations
 
@@ -98,15 +98,15 @@ class Standing:
 
 
 SHARED: Final = "work.shared"
-"""The event that several cases were given to an officer at once. In this event, `number` is how many cases there
+"""The event that several cases were assigned to an officer at once. In this event, `number` is how many cases there
 are."""
 
 _WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opinion-ended-department": "opinions"}
 """Events whose link leads to a worklist. Whoever was asked for an opinion may no longer open the case."""
 
 APPLY_NOW: Final = "reminder.apply-now"
-"""The event for a person who has asked to be told when they can apply for a service. It names the service item, and no
-case."""
+"""The event for a person who has asked to be notified when they can apply for a service. It names the service item, and
+no case."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,11 +114,11 @@ class Topic:
     """What a message is about: the type of an event, and the case to which it belongs. Events of accounts have neither
     `number` nor `item`.
 
-    For a message to a department, `number` is the id of that message, and there is no item. If several cases were given
-    to an officer, `number` is how many there are.
+    For a message to a department, `number` is the id of that message, and there is no item. If several cases were
+    assigned to an officer, `number` is how many there are.
 
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
-    staff, because operators may not see cases. In the inbox there is no `standing`, because a message there keeps its
+    staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
     text when the case changes. `is_without_sign_in` says that the recipient may be unable to sign in.
     """
 
@@ -217,7 +217,7 @@ RATE: Final = tuple(f"rate_{score}" for score in range(5, 0, -1))
 
 
 def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapping[str, str] | None = None) -> Text:
-    """Write a message for the inbox. If the item's name is not known, its code is used.
+    """Render a message for the inbox. If the item's name is not known, its code is used.
 
     `own` has the subject and the body of an operators' text, which replaces the text of the release.
     """
@@ -297,8 +297,8 @@ def _facts(standing: Standing, locale: str) -> dict[str, Any]:
 
 
 def _progress(topic: Topic, base_url: str) -> str:
-    """Return the link to the progress of a case, for which nobody has to sign in. The secret in the link is behind `#`,
-    because browsers do not send that part to a server."""
+    """Return the link to the progress of a case, for which nobody has to sign in. The secret in the link is in the URL
+    fragment, because browsers do not send that part to a server."""
     link = topic.standing.progress_link if topic.standing else None
     return f"{base_url}/progress#{link}" if link else f"{base_url}/progress?number={topic.number}"
 
@@ -307,7 +307,8 @@ def _rating_links(topic: Topic, base_url: str) -> dict[str, str]:
     """Return a link for each score with which a person can rate the case. It opens the form with this score chosen, and
     rates nothing by itself.
 
-    The code that allows the rating is behind `#`. Browsers do not send that part to a server, so the code is in no log.
+    The code that allows the rating is in the URL fragment. Browsers do not send that part to a server, so the code is
+    in no log.
     """
     code = topic.standing.code if topic.standing else None
     if code is None:
@@ -329,7 +330,7 @@ def _spelled(day: date | None, locale: str) -> str:
 
 
 def _day_and_month(day: date | None, locale: str) -> str:
-    """Write a date for the title of a message, without the year. Nobody gets a whole year for an answer, so the day is
+    """Format a date for the title of a message, without the year. Nobody gets a whole year for an answer, so the day is
     clear."""
     if day is None:
         return ""
@@ -337,12 +338,12 @@ def _day_and_month(day: date | None, locale: str) -> str:
 
 
 def in_few_characters(day: date, locale: str) -> str:
-    """Write a date for a parameter of a template that a provider has approved. It has at most six characters."""
+    """Format a date for a parameter of a template that a provider has approved. It has at most six characters."""
     return f"{day.day} {day:%b}" if locale == "en" else _day_and_month(day, locale)
 
 
 def _last_day(day: date | None, locale: str) -> str:
-    """Write the last day for an answer, with its day of the week, because people may have to come to a counter by
+    """Format the last day for an answer, with its day of the week, because people may have to come to a counter by
     then."""
     if day is None:
         return ""
@@ -353,8 +354,8 @@ def _last_day(day: date | None, locale: str) -> str:
 def render_mail(
     topic: Topic, locale: str, names: ItemNames, base_url: str, name: str, own: Mapping[str, str] | None = None
 ) -> Text:
-    """Write a message as a mail: a greeting, the text, a link and the sender. `name` is the recipient's name and may be
-    empty."""
+    """Render a message as a mail: a greeting, the text, a link and the sender. `name` is the recipient's name and may
+    be empty."""
     # staff sign in, so they need no link that works without it
     standing = None if topic.is_for_staff else topic.standing
     progress = _progress(topic, base_url) if standing and standing.progress_link else ""
@@ -373,8 +374,8 @@ def as_mail(text: Text, locale: str, link: str, name: str, progress: str = "") -
 
 
 def render_digest(news: Sequence[tuple[str, str]], locale: str, base_url: str, name: str) -> Text:
-    """Write the mail of a digest. `news` has a link and a subject for each message that it lists. Messages with the
-    same link are listed together."""
+    """Render the mail of a digest. `notifications` has a link and a subject for each message that it lists. Messages
+    with the same link are listed together."""
     subjects: dict[str, list[str]] = {}
     for link, subject in news:
         subjects.setdefault(link, []).append(subject)
@@ -401,7 +402,7 @@ def render_as(
     own: Mapping[str, str] | None = None,
     is_whole: bool = False,
 ) -> Text:
-    """Write a message in the form that a channel needs. A notice in a browser has only the subject and a link. Letters
+    """Render a message in the form that a channel needs. A notice in a browser has only the subject and a link. Letters
     are completed later, when they are printed.
 
     `is_whole` means that `own` was written for this channel alone. A text message then has this text and nothing else.

@@ -1,5 +1,5 @@
-"""Reads the security notices that have to be sent from the API. This happens at the moment of sending, and they are
-never stored here."""
+"""An API client that fetches the security notices to be sent. They are fetched at the moment of sending, and never
+stored here."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class SecurityNotice:
 
 
 class NoticeClient:
-    """Reads security notices from the API, for one way of sending them. `way` is `mail` or `sms`.
+    """Reads security notices from the API, for one channel. `channel` is `mail` or `sms`.
 
     A recipient is the id of a notice. With the word `former` or `displaced` after the id, the notice goes to such an
     address of the person (`contracts.security`).
@@ -40,7 +40,7 @@ class NoticeClient:
         self._way = way
 
     def find(self, recipients: Collection[str]) -> dict[str, SecurityNotice]:
-        """Return the notice for each recipient. If one is missing in the answer, its notice does not have to be sent
+        """Return the notice for each recipient. If one is missing from the result, its notice does not have to be sent
         any more.
 
         Raise `ApiUnavailable`.

@@ -122,7 +122,8 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
     def on_account_closed(self, session: Session, envelope: Envelope) -> None:
         commands.forget_recipient(session, envelope)
 
-    # `applicant.joined` is handled after all other events of the case, so no news for the former applicant comes later
+    # `applicant.joined` is handled after all other events of the case, so no notification for the previous applicant
+    # comes later
     @on_event("accounts.joined", "applicant.joined", at_once=True)
     def on_joined(self, session: Session, envelope: Envelope) -> None:
         commands.join_recipient(session, envelope)
@@ -141,8 +142,8 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @rpc
     def open_inbox(self, limit: int = 20, cursor: str | None = None) -> dict[str, Any]:
-        """Return a page of the inbox, with messages about the same matter in one thread. Mark the messages on it as
-        read."""
+        """Return a page of the inbox, with messages about the same case or subject in one thread. Mark the messages on
+        it as read."""
         recipient = commands.require_subject(self.actor, "read_inbox")
         with self.database.transaction() as session:
             page = inbox_threads.open_inbox(session, recipient, cursor, limit)
@@ -185,8 +186,8 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @rpc
     def find_invitation(self, recipient: str, provider: str, replied_at: str) -> str | None:
-        """Return the number of the case that a person was last invited to rate by text message, so that their reply
-        rates this case. Return None if there was no such invitation."""
+        """Return the number of the case that a person was last invited to rate by SMS, so that their reply rates this
+        case. Return None if there was no such invitation."""
         days = self.settings.rating_reply_days
         with self.database.transaction() as session:
             return rating_invitations.find_invitation(session, self.actor, recipient, provider, replied_at, days)

@@ -67,7 +67,7 @@ messages = Table(
     Column("notice", Text),  # the id with which the owner can reject the change
     Column("department", Text),  # for escalations: the department that handles the case
     Column("text_version", Integer),  # of a text that operators have changed
-    Column("wording", Text),  # the version of the shipped text (`services.notify.template_versions`)
+    Column("wording", Text),  # the shipped template's version
     Column("answer_by", Date),  # the last day for the answer, if it asks for one
     Column("is_helped", Boolean, nullable=False),  # whether somebody has acted for the recipient
 )
@@ -210,7 +210,7 @@ def tell(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
     values = row | about | traits | {"channels": list(channels)}
     added = _TELL.execute(session, values).scalars().all()
     if choices.LISTED_MAIL in added:
-        # at the end and in order, because two transactions that tell the same people could otherwise wait for each
+        # at the end and in order, because two transactions that notify the same people could otherwise wait for each
         # other
         at_end(session, notice.recipient, partial(digests.plan, recipient=notice.recipient))
     return bool(added)
@@ -220,7 +220,7 @@ def tell_department(session: Session, notice: Notice) -> None:
     """Add a pending delivery to the group chat of a department's staff. `notice.recipient` is the department.
 
     If the department has no chat, this delivery ends at once. Events of `GATHERED` wait for the daily message, as in
-    `tell`.
+    `add_notification`.
     """
     names = ("event_id", "event", "recipient", "number", "item")
     channel = choices.LISTED_CHAT if notice.event in GATHERED else STAFF_ROBOTS
@@ -248,7 +248,8 @@ _MOVE = (
 
 
 def move(session: Session, former: str, recipient: str) -> None:
-    """Move the messages and deliveries of an account to another one, and delete the preferences of the former account.
+    """Move the messages and deliveries of an account to another one, and delete the preferences of the previous
+    account.
 
     An event may have been handled again since an earlier call. The other account then has its message already, and gets
     no second one.
@@ -297,7 +298,7 @@ def add_notice(session: Session, notice: Notice, change: str, alert: str, sends:
 
 def list_messages(session: Session, recipient: str, after: tuple[datetime, str] | None, limit: int) -> Sequence[Any]:
     """List the messages in a person's inbox, the newest first. `after` is the time and the id of the last message on
-    the page before, if there is one."""
+    the previous page, if there is one."""
     query = select(messages).where(messages.c.recipient == recipient)
     if after is not None:
         query = query.where(tuple_(messages.c.at, messages.c.id) < after)

@@ -1,7 +1,8 @@
-"""Keeps the texts of messages as people got them, even if a later release or an operator changes a text.
+"""Versions message templates, so that the inbox shows a message as people got it, even if a later release or an
+operator changes the template.
 
-Each text is stored once, and a message in the inbox names its version. The version is a hash of the text. Each process
-stores the texts that come with its release, so nothing else has to be done when one of them changes.
+Each template is stored once, and a message in the inbox names its version. The version is a content hash. Each process
+stores the templates that come with its release, so nothing else has to be done when one of them changes.
 """
 
 from __future__ import annotations
@@ -104,7 +105,7 @@ def find(session: Session, messages: Sequence[Any]) -> list[Said | None]:
         subjects, versions, own = zip(*former, strict=True)
         values = {"about": list(subjects), "versions": list(versions), "own": list(own)}
         found = {(row.about, row.version, row.own): row.said for row in session.execute(_FIND, values) if row.said}
-    # a wording is missing only if the process of its release could never store it
+    # a template is missing only if the process of its release could never store it
     today = {subject: wording.said for subject, wording in in_use().items()}
     return [shipped_now.get(each) or found.get(each) or today.get(each[0]) for each in wanted]
 

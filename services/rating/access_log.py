@@ -1,4 +1,4 @@
-"""Reports to the access log who has read ratings and messages that people gave under their names
+"""Reports to the access log (audit log) who has read ratings and messages that people gave under their names
 (`chassis.domain.audit_log`).
 
 For anonymous ratings nothing is reported, because the entry would be in the author's own access log and connect the

@@ -1,4 +1,4 @@
-"""Does what follows from a rating, in the transaction that saves it: counts it, and begins the department's work on a
+"""Runs the side effects of a rating, in the transaction that saves it: counts it, and begins the department's work on a
 bad one."""
 
 from __future__ import annotations

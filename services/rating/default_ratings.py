@@ -1,4 +1,5 @@
-"""Counts closed cases as fairly satisfied if nobody has rated them within some days. Only some regions have this rule.
+"""Default ratings: counts closed cases as fairly satisfied if nobody has rated them within some days. Only some regions
+have this rule.
 
 Such a case has no rating, so these cases have a count of their own. If somebody rates one later, it is taken out of
 this count.
@@ -80,8 +81,8 @@ def cancel(tx: Transaction, number: str) -> None:
 def take_back(tx: Transaction, number: str) -> None:
     """Stop counting a case as fairly satisfied, because somebody has rated it after all.
 
-    Call this last in the transaction: transactions lock the counts for the next edition of the public figures first,
-    and the public figures second.
+    Call this last in the transaction: transactions lock the counts for the next snapshot of the public statistics
+    first, and the public statistics second.
     """
     _change(tx, _TAKE_BACK, number, -1)
 

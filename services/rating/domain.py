@@ -1,4 +1,4 @@
-"""The rules of rating: who may rate which case, and how figures are computed from ratings. This module uses no clock
+"""The rules of rating: who may rate which case, and how statistics are computed from ratings. This module uses no clock
 and no database."""
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ def require_comment(comment: object) -> str | None:
 
 def may_see(actor: Actor, department: str, region: str, applicant: str) -> bool:
     """Return whether the actor may see the rating of a case. This is so for its author, every clerk, and the competent
-    officers and programs."""
+    officers and API clients."""
     if actor.subject == actor.client:
         return is_competent(actor, department, region) and actor.has_scope("cases")
     # opinions are personal, so nobody who acts for the author may read them; that includes the clerk at a counter,
@@ -111,8 +111,8 @@ def is_name(text: object) -> bool:
 
 
 def figures(counts: Iterable[tuple[str, str, int, int]]) -> list[Figures]:
-    """Add up ratings and return the figures for each item and department. Each of the `rows` has (item, department,
-    score, count)."""
+    """Add up ratings and return the statistics for each item and department. Each of the `counts` has (item,
+    department, score, count)."""
     found: dict[tuple[str, str], Figures] = {}
     for item, department, score, count in counts:
         key = (item, department)

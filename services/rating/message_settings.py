@@ -1,4 +1,4 @@
-"""The settings for people's messages to departments: the time limits for answers, and the front office."""
+"""The settings for people's messages to departments: the deadlines for answers, and the front office."""
 
 from __future__ import annotations
 

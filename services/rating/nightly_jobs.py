@@ -1,7 +1,7 @@
-"""Does the work that waits for the night, so that nobody can tell who has just rated.
+"""The nightly jobs. They wait for the night, so that nobody can tell who has just rated.
 
-Anonymous ratings are detached from their encounters, and the public figures get a new edition. On the first night of a
-month, people who have rated anonymously are asked whether they are satisfied now.
+Anonymous ratings are detached from their encounters, and the public statistics get a new snapshot. On the first night
+of a month, people who have rated anonymously are asked whether they are satisfied now.
 """
 
 from __future__ import annotations
@@ -39,8 +39,8 @@ def work(tx: Transaction, due: Due) -> None:
         is_detached = not detach(tx)
         scheduled_events.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
         return
-    # lock the tables in the same order as others: matters, then the counts for the next edition, then the public
-    # figures
+    # lock the tables in the same order as others: tickets, then the counts for the next snapshot, then the public
+    # statistics
     month = f"{tx.today:%Y-%m}"
     if due.data.get("asked") != month:
         ask_again(tx)

@@ -61,8 +61,8 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
 
 
 def get_picture(tx: Transaction, matter: str, picture: str) -> dict[str, Any]:
-    """Return where the gateway has stored a picture. `matter` is the id of what it belongs to: a message, a
-    rectification or a rating."""
+    """Return where the gateway has stored a picture. `matter` (a released RPC parameter) is the id of what it belongs
+    to: a message, a rectification or a rating."""
     if not domain.is_name(matter) or not _may_look(tx, matter):
         raise NotFound("picture", str(picture)[:64])
     return stored(tx, matter, picture)

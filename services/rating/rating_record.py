@@ -1,5 +1,5 @@
-"""Defines an opinion: a rating in the form that all modules use, whether it was given for a case, at a counter or at a
-place."""
+"""The record of a rating (`Opinion`): the form that all modules use, whether it was given for a case, at a counter or
+at a venue."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ class Opinion:
 
     - `number`: the case, and `encounter` the entry in its history in which the person was served. An anonymous rating
       has neither of them, and only the month of its time.
-    - `rater`: the account that is told about an answer. It is None for an anonymous rating.
+    - `rater`: the account that is notified of an answer. It is None for an anonymous rating.
     - `about`: whether the rating is about the `service`, a `window`, the `hall` or the `platform`.
-    - `place`: set if there was no case.
+    - `place`: the venue, set if there was no case.
     """
 
     id: str

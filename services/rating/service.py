@@ -1,4 +1,4 @@
-"""The service `rating` with its general entrypoints. Those for encounters, figures, messages, pictures and
+"""The service `rating` with its general entrypoints. Those for encounters, statistics, messages, pictures and
 rectifications are in their own folders."""
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from services.rating.topics.service import SayingEntrypoints
 
 KIND_OF_LIMIT = {matters.limit_of(kind): kind for kind in (MESSAGE, RECTIFICATION)}
 LIMITS = (*KIND_OF_LIMIT, SILENCE)
-"""The names of the scheduled events for time limits that are counted in working days."""
+"""The names of the scheduled events for deadlines that are counted in working days."""
 
 
 class RatingService(
@@ -69,8 +69,8 @@ class RatingService(
 
     @timer(interval=deadline_recalculation.EVERY_SECONDS)
     def count_limits_anew(self) -> None:
-        """Check regularly whether the calendar has changed. If it has, calculate the last days of citizens' messages
-        and rectifications after bad ratings again."""
+        """Check regularly whether the calendar has changed. If it has, recalculate the deadlines of tickets (messages
+        and rectifications)."""
         calendars = published(self.settings.calendar_file)
         if deadline_recalculation.is_in_force(self.database, calendars):
             deadline_recalculation.count_anew(self.database, calendars, LIMITS, self._count_anew)

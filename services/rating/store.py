@@ -52,7 +52,7 @@ ratings = Table(
     Column("by_default_at", DateTime(timezone=True)),
 )
 
-# `counted` tells the database that this version counts the row in the public figures (migration 0007).
+# `counted` tells the database that this version counts the row in the public statistics (migration 0007).
 _INVITE = text(
     """
     INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, sequence, counted)

@@ -1,5 +1,6 @@
-"""Everybody who may call the gateway: people in a browser and with an app, programs that sign in as themselves, a
-program that has registered itself and that people have allowed to use their accounts, and people who are not signed in.
+"""Everybody who may call the gateway: people in a browser and with an app, API clients that authenticate as themselves,
+a client that has registered itself and that people have allowed to use their accounts, and people who are not signed
+in.
 
 The table `routes.yaml` uses these names.
 """
@@ -46,16 +47,15 @@ PROGRAMS = {
 OF_STRANGER = {
     f"{name}-by-stranger": name for name in ("citizen", "clerk", "officer", "supervisor", "operator", "auditor")
 }
-"""Maps the callers who use a program that has registered itself to the people who have allowed it everything."""
+"""Maps the callers who use a dynamically registered client to the people who have allowed it everything."""
 APP = Client("app", "http://127.0.0.1:9777/callback")
 AT_ONCE = 4
 
 
 @dataclass(frozen=True, slots=True)
 class Caller:
-    """Somebody who calls routes of the gateway. `api` sends an access token, and `browser` the cookies of a session. A
-    program has no browser. `place` is the beginning of the addresses of pages, because a counter has pages of its
-    own."""
+    """Somebody who calls routes of the gateway. `api` sends an access token, and `browser` the cookies of a session. An
+    API client has no browser. `base_path` is the path prefix of pages, because a counter has pages of its own."""
 
     name: str
     api: httpx2.Client
@@ -64,7 +64,7 @@ class Caller:
 
 
 class _AsSignedIn(DefaultCookiePolicy):
-    """Ignores new cookies after somebody has signed in. So no answer changes who they are, or for whom they act."""
+    """Ignores new cookies after somebody has signed in. So no response changes who they are, or for whom they act."""
 
     def set_ok(self, cookie: Cookie, request: Request) -> bool:
         return False
@@ -102,7 +102,7 @@ def _person(base: str, name: str) -> Caller:
 
 
 def _registered(base: str, registration_token: str) -> Client:
-    """Let a program register itself for everything that it may ask for."""
+    """Register a client dynamically, with every scope that it may request."""
     address = "http://127.0.0.1:9778/callback"
     said = {"client_name": "A stranger's", "redirect_uris": [address], "scope": "openid profile email cases"}
     headers = {"Authorization": f"Bearer {registration_token}"}
@@ -111,7 +111,7 @@ def _registered(base: str, registration_token: str) -> Client:
 
 
 def _by_stranger(base: str, name: str, stranger: Client) -> Caller:
-    """Return the caller who uses the program of a stranger, and has allowed it everything that it asked for."""
+    """Return the caller who uses a stranger's client, and has granted it every scope that it requested."""
     with closing(sign_in(base, stranger, PEOPLE[OF_STRANGER[name]], PASSWORD)) as session:
         return Caller(name, _bearer(base, str(session.token["access_token"])))
 

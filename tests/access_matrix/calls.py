@@ -1,4 +1,4 @@
-"""Calls the routes of the table as everybody, and reports answers that differ from the table."""
+"""Requests the routes of the access matrix as every caller, and reports responses that differ from the table."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SIGN_IN: Final = re.compile(r"(/login/start|/app/login|/hall/(login)?|/kiosk/(si
 REFUSALS: Final = (401, 403, 404)
 OF_THE_REQUEST: Final = ("x-request-id", "traceparent", "date", "content-length", "set-cookie")
 OPENER: Final = re.compile(r'name="_opener" value="[^"]*"')
-"""Matches the sealed name of the person who has opened a page. It looks different each time."""
+"""Matches the encrypted name of the person who has opened a page. It looks different each time."""
 SHORTEST: Final = 9
 """How many characters a value has at least if it names an object. A shorter one is a word of the platform, such as
 `photo`."""
@@ -32,7 +32,7 @@ SHORTEST: Final = 9
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The answer to a call of a route. `told` is everything that the caller learns from it, without what they have sent
+    """The response to a request. `content` is everything that the caller learns from it, without what they have sent
     themselves."""
 
     status: int
@@ -41,7 +41,7 @@ class Answer:
 
     @property
     def is_refusal(self) -> bool:
-        # if nothing more can be handed in on a page, its form leads back to the page, which says so
+        # if nothing more can be handed in on a page, its form redirects to the page, which says so
         is_led_away = SIGN_IN.fullmatch(self.location) or "fault=gone" in self.location
         return self.status in REFUSALS or bool(is_led_away)
 
@@ -52,8 +52,8 @@ class Answer:
 
 @dataclass(frozen=True, slots=True)
 class Try:
-    """A call of a route, and its answer. `for_nothing` is the answer about an object that does not exist, if it can be
-    compared."""
+    """A request to a route, and its outcome. `for_unknown` is the outcome for an object that does not exist, if it can
+    be compared."""
 
     row: Row
     caller: str
@@ -78,8 +78,8 @@ class Try:
 
 
 class Calls:
-    """Calls each route of the table as all people and programs who can use it. `addresses` are those of the gateway,
-    because not every page exists at every place.
+    """Calls each route of the table as all people and API clients who can use it. `paths` are those of the gateway,
+    because not every page exists in every channel.
 
     A refusal is compared with the response about an object that does not exist, which takes a second request.
     `compared` limits this to some of the callers.
@@ -107,8 +107,8 @@ class Calls:
         return Try(row, name, answer, None if is_clear else _call(caller, row, unknown(known)))
 
     def can_call(self, name: str, row: Row) -> bool:
-        """Return whether this caller can use the route at all. Programs have no pages, and a counter has pages of its
-        own."""
+        """Return whether this caller can use the route at all. API clients have no pages, and a counter has pages of
+        its own."""
         caller = self._callers[name]
         return row.address.startswith(FOR_PROGRAMS) or (
             caller.browser is not None and _page(caller, row) in self._addresses

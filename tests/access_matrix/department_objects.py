@@ -22,8 +22,8 @@ ADDRESS = {"addressee": "陈晓明", "street": "人民路12号", "region": "四�
 
 
 class OfficeObjects:
-    """Makes objects that belong to a department or to the platform's own staff. `hook` is an address that accepts
-    webhooks. `register` makes a client of somebody else, and returns its id."""
+    """Makes objects that belong to a department or to the platform's own staff. `hook` is a URL that accepts webhooks.
+    `register` makes a client of somebody else, and returns its id."""
 
     def __init__(self, callers: Mapping[str, Caller], hook: str, register: Callable[[], str]) -> None:
         self._callers, self._hook, self._register = callers, hook, register
@@ -97,7 +97,7 @@ class OfficeObjects:
         return {"subject": _last(found), "change": "enable"}
 
     def person(self) -> Parameters:
-        """Return a citizen, with the subject that programs use and the ID number that clerks use."""
+        """Return a citizen, with the subject that API clients use and the ID number that clerks use."""
 
         def list_filed() -> list[dict[str, str]]:
             answer = self._callers["citizen"].api.get("/api/v1/cases", params={"limit": 1})
@@ -108,13 +108,13 @@ class OfficeObjects:
         return {"subject": filed["applicant"], "id_number": str(PARTICULARS["citizen"].id_number)}
 
     def report(self) -> Parameters:
-        """Make a citizen's report that asks why somebody has looked at their data."""
+        """Make a citizen's report that asks why somebody has accessed their data."""
 
         def list_looks() -> list[str]:
             log = self._callers["citizen"].api.get("/api/v1/access-log", params={"limit": 100})
             return [each["id"] for each in log.raise_for_status().json()["items"] if each["role"] != "program"]
 
-        # officers work on other objects at the same time, and the log hears of their looks a moment later
+        # officers work on other objects at the same time, and their accesses reach the log a moment later
         [looked, *_] = wait_until("somebody has looked", list_looks)
         self._post("citizen", f"/account/access-log/{looked}/report", reason="Why was this?")
         page = "/auditor/reports"
@@ -129,7 +129,7 @@ class OfficeObjects:
         return browser
 
     def _post(self, person: str, address: str, **form: str) -> str:
-        """Post a form as this person. Return the address to which the answer leads."""
+        """Post a form as this person. Return the URL to which the response redirects."""
         return _led_on(self._browser(person).post(address, data=form))
 
 
@@ -143,5 +143,5 @@ def _last(address: str) -> str:
 
 
 def _named(page: httpx2.Response, before: str) -> list[str]:
-    """Return the ids that follow `before` in the addresses on a page."""
+    """Return the ids that follow `before` in the URLs on a page."""
     return re.findall(rf"{re.escape(before)}([0-9a-f-]+)", page.text)

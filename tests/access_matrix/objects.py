@@ -9,14 +9,14 @@ from typing import Any
 from stdnum import luhn
 
 Parameters = dict[str, str]
-"""Maps the names of parameters in an address to their values."""
+"""Maps the names of URL parameters to their values."""
 
 _RUNNING = "999999999"
 """The running number of a case that does not exist. It is so high that no case of a test gets it."""
 
 
 class Objects:
-    """Keeps the objects that the tested routes name. `makers` have a method for each object, which makes it."""
+    """Caches the objects that the tested routes name. `makers` have a method for each object, which makes it."""
 
     def __init__(self, *makers: Any) -> None:
         self._makers = makers
@@ -31,7 +31,7 @@ class Objects:
         return self._made[name]
 
     def make(self, name: str) -> Parameters:
-        """Make another object of the kind `name`. Return the parameters of addresses that name it."""
+        """Make another object of the kind `name`. Return the URL parameters that name it."""
         maker = next(maker for maker in self._makers if hasattr(maker, _method(name)))
         made: Parameters = getattr(maker, _method(name))()
         return made

@@ -18,7 +18,7 @@ APPLICANT = next(account for account in ACCOUNTS if account.username == "citizen
 
 
 class PartnerObjects:
-    """Makes objects of the program `partner`. The applicant is the demo's citizen."""
+    """Makes objects of the API client `partner`. The applicant is the demo's citizen."""
 
     def __init__(self, partner: Caller) -> None:
         self._api = partner.api

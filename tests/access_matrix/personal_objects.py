@@ -1,6 +1,6 @@
 """Makes the objects of `routes.yaml` that belong to a person, in states in which their routes have an effect.
 
-Each method makes the object that the table calls by its name, and returns the parameters of addresses that name it.
+Each method makes the object that the table calls by its name, and returns the URL parameters that name it.
 """
 
 from __future__ import annotations
@@ -76,7 +76,7 @@ class PersonalObjects:
 
     def result(self) -> Parameters:
         """Make a case with a result. Nobody has asked a second officer to confirm anything, so whoever may answer such
-        a request is told that there is none."""
+        a request gets the response that there is none."""
         return {"number": self._close()[0], "request": str(uuid.uuid4())}
 
     def certificate(self) -> Parameters:

@@ -15,7 +15,7 @@ from pydantic import TypeAdapter
 from gateway.auth.channels import APP_PLACE, KIOSK_PLACE, VISIT_PLACE
 
 Addresses = Mapping[str, set[str]]
-"""Maps each address of the gateway to its methods."""
+"""Maps each path of the gateway to its methods."""
 
 NAMING = re.compile(r"(\w+_)?(id|number|case|subject|account|recipient|challenge|notice|endpoint)s?")
 """Matches the names of fields whose value names an object, in a query or a body. Other fields contain typed text or
@@ -25,7 +25,7 @@ PLACES = (VISIT_PLACE.base, APP_PLACE.base, KIOSK_PLACE.base)
 
 
 def addresses_of(app: FastAPI) -> Addresses:
-    """Return the addresses of the API, with the few that its description leaves out, and those of all pages."""
+    """Return the paths of the API, with the few that its OpenAPI document leaves out, and those of all pages."""
     addresses: defaultdict[str, set[str]] = defaultdict(set)
     for route in app.state.addresses.routes:
         addresses[route.path_format] |= route.methods - {"OPTIONS"}
@@ -33,8 +33,8 @@ def addresses_of(app: FastAPI) -> Addresses:
 
 
 def naming_addresses(app: FastAPI) -> Addresses:
-    """Return those addresses of the gateway that name an object in the path, in the query or in a JSON body. The fields
-    of forms are not declared, so they cannot be found."""
+    """Return those paths of the gateway that name an object in the path, in the query or in a JSON body. The fields of
+    forms are not declared, so they cannot be found."""
     addresses: defaultdict[str, set[str]] = defaultdict(set)
     for route in app.state.addresses.routes:
         if "{" in route.path or any(map(NAMING.fullmatch, _fields(route))):
@@ -57,8 +57,8 @@ def _queries(dependant: Dependant) -> Iterator[str]:
 
 
 def routes_in(addresses: Addresses) -> set[str]:
-    """Return the name of each route among the addresses, such as `GET /cases/{number}`. A page that exists at several
-    places has one name."""
+    """Return the name of each route among the paths, such as `GET /cases/{number}`. A page that exists in several
+    channels has one name."""
     return {
         f"{method} {_without_place(address, addresses)}" for address, methods in addresses.items() for method in methods
     }

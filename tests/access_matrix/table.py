@@ -1,4 +1,4 @@
-"""Reads the table `routes.yaml`, which says for each route what object it names, and who may use it."""
+"""Reads the access matrix `routes.yaml`, which says for each route what object it names, and who may use it."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Row:
     """A route, and a kind of object that it names.
 
     `seen_by` are the callers who may know of the object, and `may` those who may use the route with it. `tells` are
-    callers who are refused, but are told on purpose that the object exists.
+    callers who are refused, but learn on purpose that the object exists.
     """
 
     route: str
@@ -77,5 +77,5 @@ def _callers(words: str | None) -> frozenset[str]:
     """Return the callers in a text with the names of callers, or of groups of them."""
     groups: dict[str, str] = _table()["groups"]
     named = frozenset(caller for word in (words or "").split() for caller in groups.get(word, word).split())
-    # a program that has registered itself may do for a citizen what the citizen may do with the API
+    # a dynamically registered client may do for a citizen what the citizen may do with the API
     return named | {"citizen-by-stranger"} if "citizen" in named else named

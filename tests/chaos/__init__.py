@@ -1,1 +1,2 @@
-"""Something dies, freezes or is lost under load; then every committed event has one effect, in order per case."""
+"""Chaos tests: something dies, freezes or is lost under load. Every committed event must still take effect exactly
+once, in order per case."""

@@ -1,4 +1,5 @@
-"""A host whose clock can be wrong. Only the processes of this host see it; the machine's own clock stays as it is."""
+"""Clock skew: a host whose clock can be wrong. Only the processes of this host see it; the machine's own clock stays as
+it is."""
 
 from __future__ import annotations
 

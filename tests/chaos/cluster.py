@@ -1,4 +1,4 @@
-"""Three RabbitMQ nodes in network namespaces of their own: a real cluster whose network can be cut.
+"""Three RabbitMQ nodes in network namespaces of their own: a real cluster whose network can be partitioned.
 
 Every node has two interfaces, as in a data centre: one to its clients (this machine), one to its peers, who meet at a
 switch in a fourth namespace. `cut` pulls a node's cable out of the switch; its clients still reach it.
@@ -74,7 +74,7 @@ class Node:
             self._process.wait()
 
     def cut(self) -> None:
-        """Cut the node off from the other nodes, without telling any of them. Its clients still reach it."""
+        """Cut the node off from the other nodes, without notifying any of them. Its clients still reach it."""
         _ip("-n", SWITCH, "link", "set", self._cable, "down")
 
     def mend(self) -> None:

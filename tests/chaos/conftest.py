@@ -1,4 +1,4 @@
-"""The platform of the chaos tests, and its outside subscribers, which listen all the time."""
+"""The platform of the chaos tests, and its external subscribers, which listen all the time."""
 
 from __future__ import annotations
 
@@ -52,7 +52,8 @@ def signed_in(platform: Platform) -> Iterator[People]:
 def heard(
     platform: Platform, webhook_ca: trustme.CA, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Mapping[str, Heard]]:
-    """What subscribers outside hear, over every fault, by queue. Nobody else reads these queues meanwhile."""
+    """The events that external subscribers receive, across all injected faults, by queue. Nobody else reads these
+    queues in that time."""
     folder = tmp_path_factory.mktemp("departments")
     with ExitStack() as stack:
         heard = {
@@ -86,7 +87,7 @@ def people(platform: Platform, signed_in: People) -> Iterator[People]:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """The HTTP client leaves sockets of a killed gateway to the collector, which comes by after each test."""
+    """The HTTP client leaves sockets of a killed gateway to the garbage collector, which runs after each test."""
     for item in items:
         if item.path.is_relative_to(HERE):
             item.add_marker(pytest.mark.filterwarnings("ignore:unclosed <socket:ResourceWarning"))

@@ -1,5 +1,5 @@
-"""A service with a guard switched off or a fault built in: `python -m tests.chaos.fault_injected_service <service>
-<change>...`.
+"""Fault injection: a service with a guard switched off or a fault built in: `python -m
+tests.chaos.fault_injected_service <service> <change>...`.
 
 What a guard is for shows in what goes wrong without it.
 """
@@ -49,7 +49,7 @@ def without_parking() -> None:
 
 
 def poisoned() -> None:
-    """The handler raises for the acceptance of some cases, and its patience ends after one second."""
+    """The handler raises for the acceptance of some cases, and its retries end after one second."""
     topology.RETRY_DELAYS = (1,)
     receive = inbox.receive
 
@@ -70,7 +70,7 @@ def slow_to_commit() -> None:
 
     def add_and_stop(session: Session, *arguments: Any, **more: Any) -> None:
         add(session, *arguments, **more)
-        # the row goes to the server with what is said next
+        # the row goes to the server with the next statement
         session.execute(text("SELECT 1"))
         failpoints.reach("outbox.added")
 

@@ -1,4 +1,4 @@
-"""Faults, made by process id."""
+"""Fault injection: kills, freezes, stops and replaces processes by their id."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ SEED = "ONEHALL_CHAOS_SEED"
 
 
 def pids(platform: Platform) -> dict[str, list[int]]:
-    """The process ids of everything that is ours: the same before and after, nothing ended in between."""
+    """The process ids of all our processes. If they are the same before and after, none has exited in between."""
     return {name: platform.pids(name) for name in OURS}
 
 
@@ -36,7 +36,7 @@ def last(seconds: float) -> None:
 
 @contextmanager
 def frozen(process_ids: list[int]) -> Iterator[None]:
-    """They neither end nor answer until the block is left."""
+    """Suspend the processes: they neither exit nor respond until the block is left."""
     for pid in process_ids:
         os.kill(pid, signal.SIGSTOP)
     try:
@@ -47,7 +47,7 @@ def frozen(process_ids: list[int]) -> Iterator[None]:
 
 
 def control_broker(platform: Platform, *arguments: str) -> str:
-    """What `rabbitmqctl` answers about the platform's own broker."""
+    """Run `rabbitmqctl` on the platform's own broker, and return its output."""
     command = [find_program("rabbitmqctl"), "--quiet", *arguments]
     environment = os.environ | broker.environment(platform.state, platform.ports)
     return run(command, env=environment, capture_output=True, text=True, check=True).stdout
@@ -90,7 +90,7 @@ def environment_of(platform: Platform, name: str) -> Mapping[str, str]:
 
 
 def beside(platform: Platform, name: str) -> Mapping[str, str]:
-    """The same for one more replica, which listens where there is room."""
+    """The same for one more replica, which listens on a free port."""
     return {**environment_of(platform, name), "ONEHALL_HTTP_PORT": "0"}
 
 
@@ -129,7 +129,8 @@ def kill_at_random(platform: Platform, seconds: float) -> None:
 
 
 def await_all(platform: Platform) -> None:
-    """Supervisor has begun already to start what was killed: the next test finds a door that is open."""
+    """Wait for the killed processes, which supervisor is already restarting, so that the next test finds the gateway
+    up."""
     for name in OURS:
         platform.start(name)
 
@@ -147,7 +148,7 @@ def restart_one_by_one(platform: Platform, name: str) -> None:
 
 
 def readiness(platform: Platform, name: str) -> set[int | None]:
-    """What the replicas of `name` say at `/readyz`."""
+    """The statuses with which the replicas of `name` respond at `/readyz`."""
     return {health_check.answer(program.port, "/readyz") for program in programs_of(platform, name)}
 
 

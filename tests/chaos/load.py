@@ -1,4 +1,4 @@
-"""People at work while a fault is made: they file, close and rate cases without pause, and repeat what fails."""
+"""A load generator for fault injection: people file, close and rate cases without pause, and retry what fails."""
 
 from __future__ import annotations
 
@@ -19,7 +19,8 @@ ITEMS = {"residence-permit": "officer", "sole-trader": "officer2"}
 """Service item -> the officer of its department."""
 
 HONEST = {httpx2.codes.CREATED, httpx2.codes.OK, httpx2.codes.CONFLICT, httpx2.codes.SERVICE_UNAVAILABLE}
-"""What the door may answer while something behind it is gone. A conflict: an action whose answer was lost is done."""
+"""What the gateway may respond while something behind it is down. A conflict means that an action whose response was
+lost is done."""
 
 PAUSE_SECONDS = 0.2
 """Between two cases of one person: what waits at the end of a long fault stays an amount that can be waited for."""
@@ -29,22 +30,22 @@ ANSWER_SECONDS = 2 * SLOW
 
 
 class Load:
-    """What was asked and answered so far. Safe to read from the thread that makes the fault."""
+    """The requests and responses so far. Safe to read from the thread that injects the fault."""
 
     def __init__(self, people: People) -> None:
         self._people = people
         self._ending = threading.Event()
         self.cases: set[str] = set()
-        """The number of every case that a filing was answered with."""
+        """The number of every case that a filing has returned."""
         self.answers: Counter[int | str] = Counter()
-        """Every answer by its status, and what the connection raised by its class."""
+        """Counts responses by status, and connection errors by class."""
 
     @property
     def filed(self) -> int:
         return len(self.cases)
 
     def wait_for_more(self, count: int) -> None:
-        """Return when so many further filings were answered."""
+        """Return when so many further filings have succeeded."""
         wanted = self.filed + count
         wait_until(f"{count} more filings are answered", lambda: self.filed >= wanted)
 
@@ -74,7 +75,7 @@ class Load:
                 self.answers[type(error).__name__] += 1
                 return None
             self.answers[response.status_code] += 1
-            # done by a try before it whose answer was lost
+            # done by an earlier attempt whose response was lost
             return response if response.is_success or response.status_code == httpx2.codes.CONFLICT else None
 
         return wait_until("there is an answer", try_once, ANSWER_SECONDS)
@@ -82,7 +83,7 @@ class Load:
 
 @contextmanager
 def under_load(people: People, at_once: int = 4) -> Iterator[Load]:
-    """All are at work when the block begins, and everything that was asked has been answered when it is left."""
+    """All are at work when the block begins, and every request has its response when it is left."""
     for item in ITEMS:
         people.example(item)
     for username in ("citizen", "clerk", *ITEMS.values()):

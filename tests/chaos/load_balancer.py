@@ -1,4 +1,5 @@
-"""What stands before several replicas in production: one address, and behind it whichever takes the connection."""
+"""A TCP load balancer, as in front of several replicas in production: one host and port, and behind it whichever
+backend accepts the connection."""
 
 from __future__ import annotations
 
@@ -12,8 +13,8 @@ Address = tuple[str, int]
 
 
 class Balancer(ThreadingTCPServer):
-    """The addresses behind it may change while it works, and a connection that stands is left alone. They take turns,
-    or the first that answers takes all."""
+    """The backends may change while it runs, and established connections are left alone. They are used round-robin, or
+    the first that accepts gets all."""
 
     allow_reuse_address = True
     daemon_threads = True

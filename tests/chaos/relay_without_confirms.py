@@ -1,4 +1,4 @@
-"""A relay that takes an event for delivered once it is written to the connection: nothing is waited for."""
+"""A relay without publisher confirms: it counts an event as delivered once it is written to the connection."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Several replicas of every process, of two releases at once, replaced one by one as Kubernetes does it."""
+"""A rolling upgrade: several replicas of every process, of two releases at once, replaced one by one as Kubernetes does
+it."""
 
 from __future__ import annotations
 
@@ -29,7 +30,7 @@ LONGEST_STOP = 30
 """In seconds: Kubernetes kills what needs longer."""
 
 WITH_A_SERVICE = (*topology.SERVICES, "gateway")
-"""What others reach by an address that leads to all replicas (`kind: Service`)."""
+"""What others reach through a load balancer (`kind: Service`)."""
 
 _TELL = """
 import json, sys
@@ -45,12 +46,12 @@ events = [event.type for event in EVENTS]
 print(json.dumps({"environment": platform.environment, "programs": programs, "events": events}))
 """
 """It runs in the release's own checkout: what each of its processes is started with, and which events it knows. The
-first release had the module elsewhere. Only processes of ours have an address that says whether they are ready."""
+first release had the module elsewhere. Only processes of ours have a readiness path."""
 
 
 @dataclass(frozen=True)
 class Release:
-    """`programs` has for each process its command, the path that answers when it works, and its environment."""
+    """`programs` has for each process its command, its readiness path, and its environment."""
 
     folder: Path
     environment: Mapping[str, str]
@@ -62,7 +63,7 @@ class Release:
         self.execute("python", "-m", *module)
 
     def execute(self, *command: str) -> str:
-        """Run a command as in this release's container, and return what it has written as errors."""
+        """Run a command as in this release's container, and return its stderr."""
         done = subprocess.run(
             command,
             cwd=self.folder,
@@ -138,7 +139,7 @@ class Rolling:
 
     @contextmanager
     def open(self) -> Iterator[None]:
-        """All addresses are there as long as the block, and no process outlives it."""
+        """The load balancers run as long as the block, and no process outlives it."""
         with ExitStack() as stack:
             stack.callback(self._kill_all)
             for name in WITH_A_SERVICE:
@@ -159,7 +160,7 @@ class Rolling:
         """End one replica of each that is of another release, when nobody is sent to it any more."""
         ending = []
         for name in names:
-            # a process that is new in this release has no former ones
+            # a process that is new in this release has no previous replicas
             if self._replicas[name][0].release is not release:
                 ending.append(self._replicas[name].pop(0))
                 if name in self._balancers:
@@ -169,8 +170,8 @@ class Rolling:
             replica.process.wait(LONGEST_STOP)
 
     def roll(self, release: Release, names: Collection[str], look: Callable[[], None]) -> None:
-        """Replace all replicas. The second one of each follows when the first new one works, and after a `look` at both
-        side by side."""
+        """Replace all replicas. The second one of each follows when the first new one works, and after a `check` of
+        both side by side."""
         self._replace_one(release, names)
         look()
         for _ in range(1, self._count):

@@ -1,4 +1,4 @@
-"""People who file, read and sign in at a steady rate, and note every request that is not answered as it should be."""
+"""A load generator: people file, read and sign in at a steady rate, and every failed request is recorded."""
 
 from __future__ import annotations
 
@@ -63,14 +63,14 @@ class Steady:
         self._pages: list[tuple[str, str]] = []
         self._kept: dict[str, bytes] = {}
         self.missing: set[str] = set()
-        """What pages link to, and the gateway that was asked does not have."""
+        """What pages link to, and the gateway that got the request does not have."""
         self.cases: set[str] = set()
-        """The number of every case that a filing was answered with."""
+        """The number of every case that a filing has returned."""
         self.answered: Counter[str] = Counter()
         self.repeated: Counter[str] = Counter()
-        """What was asked once more, because the connection had ended without an answer."""
+        """The requests that were retried, because the connection had closed without a response."""
         self.failed: list[str] = []
-        """When, what was asked, and what came instead of an answer."""
+        """The time, the request and the error of each failure."""
 
     def measure(self, seconds: float) -> float:
         """How many rounds a second are done when everybody begins the next at once. At this limit a request may be
@@ -83,7 +83,7 @@ class Steady:
 
     @contextmanager
     def at(self, rate: float) -> Iterator[None]:
-        """So many rounds a second, until the block is left and all is answered."""
+        """So many rounds a second, until the block is left and all responses have arrived."""
         with self._working(1 / rate):
             yield
 
@@ -91,7 +91,7 @@ class Steady:
         assert not self.failed, "\n".join(self.failed)
 
     def find_pages(self) -> None:
-        """Go wherever links and the API's description lead, once to each kind of page."""
+        """Go wherever links and the OpenAPI document lead, once to each kind of page."""
         with ThreadPoolExecutor(len(READERS)) as pool:
             self._pages = [page for pages in pool.map(self._find, READERS) for page in pages]
 
@@ -104,7 +104,7 @@ class Steady:
             list(pool.map(self._fetch, linked))
 
     def _fetch(self, address: str) -> None:
-        """What a browser keeps has to be the same whoever gave it, as nobody asks for it again."""
+        """A file that browsers cache must be the same whichever release served it, because nobody requests it again."""
         ask = partial(self._connection.get, address)
         file = self._note(address, ask, may_repeat=True, counted="fetch a file", unless=httpx2.codes.NOT_FOUND)
         if file and file.status_code == httpx2.codes.NOT_FOUND:
@@ -159,7 +159,7 @@ class Steady:
         return filed  # type: ignore[no-any-return]
 
     def begin_draft(self) -> str:
-        """Return its address, or nothing if that fails."""
+        """Return its path, or nothing if that fails."""
         begun = self._ask("begin a draft", "citizen", "POST", "/api/v1/drafts", json={"item": ITEM, "form": {}})
         if not begun:
             return ""
@@ -173,7 +173,7 @@ class Steady:
         return address
 
     def submit_draft(self, address: str) -> httpx2.Response | None:
-        """As the API says: whoever began with a former version of the item goes on with the new one."""
+        """As the API says: whoever began with a previous version of the item goes on with the new one."""
         submit = partial(self._ask, "submit a draft", "citizen", "POST", f"{address}/submission")
         submitted = submit(unless=httpx2.codes.CONFLICT)
         if submitted and submitted.status_code == httpx2.codes.CONFLICT:
@@ -223,7 +223,7 @@ class Steady:
         return self._note(f"{reader} opens {path}", partial(self._get, reader, path), may_repeat=True, counted="read")
 
     def _get(self, reader: str, path: str) -> httpx2.Response:
-        """As a program, or as a browser."""
+        """As an API client, or as a browser."""
         if path.startswith("/api/"):
             return self._connection.get(path, headers=self._authorization(reader))
         headers = {"Accept": "text/html", "Cookie": self._cookies[reader]}
@@ -235,7 +235,7 @@ class Steady:
         return self._note(what, ask, may_repeat=bool(key) or method == "GET", counted=what, unless=unless)
 
     def _note(self, what: str, ask: Any, *, may_repeat: bool, counted: str, unless: int = 0) -> httpx2.Response | None:
-        """Return the answer, or nothing if it is a failure. `unless` is a status that is none."""
+        """Return the response, or None if it is a failure. `unless` is a status that does not count as one."""
         try:
             response = ask()
         except httpx2.TimeoutException as error:
@@ -269,5 +269,5 @@ class Steady:
 
 
 def _asks_to_sign_in(response: httpx2.Response) -> bool:
-    """Whether the session is lost, which a page says by leading to another."""
+    """Whether the session is lost, which a page shows by a redirect to the sign-in."""
     return response.url.path.startswith("/login")

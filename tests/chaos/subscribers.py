@@ -1,4 +1,4 @@
-"""Who subscribes from outside: departments' own programs, and an endpoint that takes webhooks."""
+"""External subscribers: departments' own clients, and a webhook endpoint."""
 
 from __future__ import annotations
 
@@ -19,17 +19,17 @@ from tests.support.fakes.webhook_endpoint import Endpoint
 from tests.support.servers.processes import running, wait_until
 
 Heard = Callable[[], list[dict[str, Any]]]
-"""The events that somebody has heard so far, in order; what came again by its id is there once for a webhook."""
+"""Returns the events that a subscriber has received so far, in order. A webhook's are deduplicated by id."""
 
 
 @contextmanager
 def listening(
     platform: Platform, department: str, folder: Path, subscription: str = "cases", checkout: Path | None = None
 ) -> Iterator[Heard]:
-    """The department's own program, signed in with the platform's tokens, reads a subscription. `checkout` is
-    that of the release for which it was written.
+    """The department's own client, signed in with the platform's tokens, reads a subscription. `checkout` is that of
+    the release for which it was written.
 
-    It prints each event once, over all its lives: a second one would be a double.
+    It prints each event once, across restarts: a second one would be a duplicate.
     """
     queue = topology.subscription_queue(department, subscription).name
     output = folder / queue
@@ -49,7 +49,7 @@ def _printed(output: Path) -> list[dict[str, Any]]:
 
 
 def readers(platform: Platform, queue: str) -> int:
-    """How many read it; nobody reads a queue that the relay has not made yet."""
+    """The number of consumers of the queue: 0 if the relay has not declared it yet."""
     connection = pika.BlockingConnection(pika.URLParameters(platform.environment["AMQP_URI"]))
     try:
         if not broker_topology.exists(connection, queue):
@@ -61,7 +61,7 @@ def readers(platform: Platform, queue: str) -> int:
 
 @contextmanager
 def hooked(platform: Platform, department: str, name: str, endpoint: Endpoint) -> Iterator[Heard]:
-    """The department's webhook `name`, which stands as long as the block."""
+    """The department's webhook `name`, which exists as long as the block."""
     with client_of(platform, department) as client:
         wanted = {"name": name, "delivery": "webhook", "url": endpoint.url}
         client.post("/api/v1/subscriptions", json=wanted).raise_for_status()
@@ -73,9 +73,9 @@ def hooked(platform: Platform, department: str, name: str, endpoint: Endpoint) -
 
 
 def _posted(endpoint: Endpoint) -> list[dict[str, Any]]:
-    """A call to the outside world may come again: then with its id, by which the receiver knows it."""
+    """A webhook may be delivered again, with the same id, by which the receiver deduplicates it."""
     first: dict[str, bytes] = {}
-    # more may come meanwhile
+    # more may arrive concurrently
     for received in list(endpoint.received):
         first.setdefault(received.id, received.body)
     return list(map(json.loads, first.values()))

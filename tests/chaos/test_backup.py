@@ -1,5 +1,5 @@
-"""A backup that is made while people work, hand in papers and take others back: all that was answered before is in it,
-and has one effect."""
+"""Backup and restore while people work, upload documents and delete others: all that was acknowledged before is in the
+backup, and takes effect exactly once."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ def has_queues(ledger: Ledger) -> bool:
 
 @contextmanager
 def handing_in(people: People) -> Iterator[set[str]]:
-    """Somebody hands in photos without pause, and takes every second one back. Yield the ids of the files that were
-    checked and kept."""
+    """Somebody uploads photos without pause, and deletes every second one. Yield the ids of the files that were checked
+    and stored."""
     citizen, over, kept = people.sign_in("citizen"), threading.Event(), set[str]()
 
     def hand_in() -> None:

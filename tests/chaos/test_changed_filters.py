@@ -47,7 +47,7 @@ def change(department, *types):
 
 
 def judged(ledger, cases):
-    """The ids of the events of these cases that obey the filter at their place in the history, by case."""
+    """The ids of the events of these cases that obey the filter at their position in the history, by case."""
     queue = topology.subscription_queue(DEPARTMENT, NAME).name
     former = ledger.query("cases", "SELECT until, patterns FROM former_filters WHERE queue = %s ORDER BY id", queue)
     ((newest,),) = ledger.query("cases", "SELECT patterns FROM subscriptions WHERE name = %s", NAME)

@@ -1,4 +1,4 @@
-"""The clock of one host jumps eight hours ahead and back, while people file and sign in."""
+"""Clock skew: the clock of one host jumps eight hours ahead and back, while people file and sign in."""
 
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.long]
 CITY = ZoneInfo("Asia/Shanghai")
 EIGHT_HOURS = timedelta(hours=8)
 LOOK_SECONDS = 10
-"""Within this time every service looks for what is due, and acts on it."""
+"""Within this time every service polls for what is due, and acts on it."""
 
 
 def test_a_host_whose_clock_jumps_ends_nothing_locks_nobody_out_and_loses_nothing(platform, people, ledger, tmp_path):

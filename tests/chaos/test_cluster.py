@@ -1,4 +1,5 @@
-"""A cluster of three loses a node, then is cut in two: what a relay marked as confirmed is there in the end."""
+"""A RabbitMQ cluster of three loses a node, then is partitioned: what a relay marked as confirmed is there in the
+end."""
 
 import os
 import threading
@@ -110,6 +111,6 @@ def handled(url, cases):
 
 
 def queue(management):
-    """What the cluster says of the service's queue; nothing as long as it is not there."""
+    """What the cluster reports about the service's queue; nothing as long as it is not there."""
     queues = httpx2.get(f"{management}/api/queues").raise_for_status().json()
     return next((found for found in queues if found["name"] == QUEUE), {})

@@ -1,4 +1,4 @@
-"""A department's program in a bad week: one event ends it each time, or its database is away for a night."""
+"""A department's subscriber in trouble: a poison message crashes it each time, or its database is down for a night."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ while os.fork():
 subscriber = Subscriber(*sys.argv[1:3], SqliteDedupe(sys.argv[3]))
 subscriber.run(handle)
 """
-"""It begins anew whenever it was killed."""
+"""It restarts whenever it was killed."""
 
 
 @pytest.fixture
@@ -61,7 +61,7 @@ def test_of_all_events_only_the_one_that_ends_its_program_becomes_a_dead_letter(
     code, output, _ = program.end()
     handled = output.splitlines()
     assert [json.loads(body)["subject"] for body in dead + queue.dead()] == ["N-3"]
-    # when it begins anew, it may take two deliveries until it reads the event alone
+    # after a restart, it may take two deliveries until it reads the event alone
     assert handled.count("N-3") > DELIVERY_LIMIT // 2
     others = [subject for subject in numbers(MORE_THAN_IT_FETCHES) if subject != "N-3"]
     assert [subject for subject in handled if subject != "N-3"] == [*others, "the last"]
@@ -69,7 +69,7 @@ def test_of_all_events_only_the_one_that_ends_its_program_becomes_a_dead_letter(
 
 
 def test_a_night_without_a_database_loses_and_doubles_nothing(platform: Platform, queue: Queue) -> None:
-    """The pauses are short, and the connection is lost as often as the broker takes an event back in a night."""
+    """The pauses are short, and the connection is lost as often as the broker requeues an event in a night."""
     server, tries, attempts = platform.environment["ONEHALL_RATING_DATABASE_URL"], 5, 0
 
     def handle(envelope: Envelope) -> None:

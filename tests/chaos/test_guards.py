@@ -1,4 +1,5 @@
-"""What the guards of the bus are for: with them nothing is lost, doubled or out of order; switched off, it shows."""
+"""Inbox deduplication, parking and publisher confirms: with them nothing is lost, duplicated or out of order; switched
+off, it shows."""
 
 import os
 import signal
@@ -89,7 +90,7 @@ def redrive(platform):
 
 
 def told(ledger, number):
-    """What the citizen was told of a case, in the order in which it was written."""
+    """The events of a case about which the citizen was notified by mail, in the order in which they were written."""
     rows = ledger.query(
         "notify", "SELECT event FROM deliveries WHERE number = %s AND channel = 'mail' ORDER BY created_at", number
     )
@@ -122,7 +123,7 @@ def test_without_parking_a_case_is_told_out_of_order(platform, people, ledger, t
     assert in_order.index("case.approved") < in_order.index("case.accepted")
 
 
-# Confirms: an event is done with when the broker has it, not when it was sent.
+# Publisher confirms: an event is done with when the broker has it, not when it was sent.
 
 
 def file_and_kill_the_frozen_broker(platform, people, ledger, module, published):

@@ -1,5 +1,5 @@
-"""Each fault is made on purpose and looked at as an operator would, with `onehall` alone: it is named, with who is hurt
-and what comes next, and it is gone from the answer soon after its cause."""
+"""Incident diagnosis: each fault is injected and examined as an operator would, with `onehall` alone. It is reported,
+with who is affected and the next step, and leaves the output soon after its cause."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def wrong(platform: Platform) -> dict[str, dict[str, Any]]:
 
 
 def require_told(platform: Platform, *expected: str) -> dict[str, dict[str, Any]]:
-    """Wait until `doctor` names these, each with who is hurt and the next command."""
+    """Wait until `doctor` names these, each with who is affected and the next command."""
 
     def told() -> dict[str, dict[str, Any]] | None:
         found = wrong(platform)
@@ -147,7 +147,7 @@ def test_a_lock_that_somebody_forgot(platform: Platform, people: People, stateme
 
 
 class Refusing:
-    """A mail server that does not want to hear from us."""
+    """A mail server that rejects our greeting."""
 
     async def handle_EHLO(  # noqa: N802
         self, _server: Any, _session: Any, _envelope: Any, _hostname: str, _responses: list[str]

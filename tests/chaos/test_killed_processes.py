@@ -127,7 +127,7 @@ def test_a_joint_case_is_told_once_though_its_consumer_is_killed_before_its_ack(
 def test_answers_over_the_bus_though_their_consumer_is_killed_between_commit_and_ack(
     platform, people, ledger, tmp_path
 ):
-    """The API is away meanwhile: what is sent then waits on the bus."""
+    """The API is down in that time: what is sent then waits on the bus."""
     form = people.example("sole-trader") | {"id_number": PARTICULARS["citizen"].id_number}
     wanted = {"item": "sole-trader", "form": form, "consents": ["residence-permit"]}
     filed = [people.file(**wanted).json()["number"] for _ in range(6)]
@@ -199,7 +199,7 @@ def test_registers_are_asked_though_their_asker_is_killed_between_answer_and_mar
         failpoint.wait()
         kill(asker)
         assert answers() == {}, "what it heard was not written"
-    # two minutes later whoever lives takes what it had in hand
+    # two minutes later the leases expire, and a live worker takes the queries
     ledger.execute(
         "cases",
         "UPDATE registry_questions SET next_attempt_at = now(), taken_until = NULL"
@@ -217,7 +217,7 @@ def test_registers_are_asked_though_their_asker_is_killed_between_answer_and_mar
 @pytest.mark.parametrize("point", ["notify.claimed", "notify.sent"])
 def test_a_killed_sender_loses_no_mail_and_repeats_only_what_it_did_not_mark(platform, people, ledger, tmp_path, point):
     failpoint = Failpoint(point, tmp_path)
-    # its hold on the delivery ends soon after it does
+    # its lease on the delivery expires soon after it dies
     lease = {"ONEHALL_MAIL_LEASE_SECONDS": "10"}
     with in_place_of(platform, "sender-notify", ["services.notify.sender"], failpoint, **lease) as sender:
         number = people.file_until_answered()

@@ -1,4 +1,4 @@
-"""Ten thousand running cases of another system are taken over, and the command is killed half way."""
+"""Data import: ten thousand running cases of a legacy system are taken over, and the command is killed half way."""
 
 from __future__ import annotations
 

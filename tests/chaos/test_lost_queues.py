@@ -1,4 +1,5 @@
-"""A queue or a binding is deleted while events flow: found, made again, told by a metric, its subscriber replayed."""
+"""A queue or a binding is deleted while events flow: detected, redeclared, reported by a metric, its subscriber
+replayed."""
 
 import re
 import time
@@ -39,12 +40,12 @@ def of_relay(platform, series):
 
 
 def restored(platform, queue):
-    """What the alert QueueRestored looks at."""
+    """The metric behind the alert QueueRestored."""
     return of_relay(platform, f'onehall_queue_restored_total{{queue="{queue.name}"}}')
 
 
 def restart_broker(platform):
-    """Return when the relay has looked at the queues. At its first look, it cannot tell lost parts from new ones."""
+    """Return when the relay has checked the queues. At its first check, it cannot tell lost parts from new ones."""
     let_queues_be_written(platform)
     platform.restart("broker")
     now = time.time()
@@ -111,7 +112,7 @@ def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too
 
 
 def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, people, ledger):
-    """Answers are stored nowhere else, so their queue stays until an operator deletes it."""
+    """Evidence replies are stored nowhere else, so their queue stays until an operator deletes it."""
     let_queues_be_written(platform)
     with stopped(platform, "broker"):
         damage(platform, ANSWERS.name)
@@ -158,7 +159,7 @@ def test_a_lost_queue_of_answers_is_made_again_and_read(platform, ledger):
     with broker_channel(platform) as channel:
         channel.queue_delete(ANSWERS.name)
         wait_until("it is found missing", lambda: restored(platform, ANSWERS) > before)
-        # it is told a moment before it is done
+        # it is reported a moment before it is done
         wait_until_answers_are_read(channel)
 
 

@@ -1,4 +1,4 @@
-"""Broker and database go away, freeze and come back; the platform's processes stay, and nothing is lost."""
+"""Outages: broker and database go down, freeze and come back; the platform's processes stay, and nothing is lost."""
 
 import json
 import os
@@ -42,7 +42,7 @@ def test_a_broker_killed_under_load_loses_nothing(platform, people, ledger):
     with under_load(people) as load:
         os.kill(platform.pids("broker")[0], signal.SIGKILL)
         load.wait_for_more(20)
-    platform.start("broker")  # supervisor has begun already; this waits until it answers
+    platform.start("broker")  # supervisor has begun already; this waits until it is up
     ledger.require_one_effect_each(load.cases)
 
 
@@ -61,7 +61,7 @@ def test_filings_are_answered_while_the_broker_is_frozen(platform, people, ledge
 
 
 def count_calls(platform):
-    """Return how many calls the gateway has sent to services, by transport."""
+    """Return how many RPCs the gateway has sent to services, by transport."""
     metrics = httpx2.get(f"http://127.0.0.1:{platform.ports['gateway']}/metrics").raise_for_status().text
     calls = Counter()
     for transport, count in re.findall(r'(?m)^onehall_rpc_calls_total{.*transport="(\w+)".*} (\S+)$', metrics):

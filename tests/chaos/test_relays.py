@@ -1,4 +1,5 @@
-"""Relays and the order of events: nothing is skipped, and a leader that was given up does no harm when it wakes."""
+"""Relays and the order of events: nothing is skipped, and a leader that has lost its lock does no harm when it
+wakes."""
 
 import os
 import signal
@@ -22,9 +23,9 @@ def test_transactions_that_commit_in_reverse_order_of_their_ids_are_both_publish
     citizen = people.sign_in("citizen")
     with ThreadPoolExecutor(1) as asking, in_place_of(platform, "cases", module, failpoint) as first:
         key = str(uuid.uuid4())
-        # the first answer takes long, because the service loads its catalogue
+        # the first response takes long, because the service loads its catalogue
         wait_until("it answers", lambda: citizen.get("/api/v1/items?q=permit").is_success)
-        # asked only once: both processes get calls in turn, and the other one has to get the later filing
+        # sent only once: both processes get RPCs in turn, and the other one has to get the later filing
         asked = asking.submit(people.file, key=key)
         failpoint.wait()
         with running(["services.cases"], beside(platform, "cases")):
@@ -53,7 +54,8 @@ def test_a_leader_that_freezes_and_wakes_after_another_took_over_marks_nothing(p
     with in_place_of(platform, "relay-cases", relay, failpoint) as frozen_leader:
         number = people.file_until_answered()
         failpoint.wait()
-        # frozen, it would hold the lock as long as its machine answers; the database gives it up, as after a failover
+        # frozen, it would hold the lock as long as its machine responds; the database ends its session, as after a
+        # failover
         ledger.query("cases", TERMINATE)
         with running(relay, beside(platform, "relay-cases")) as successor:
             wait_until("another relay has published it", lambda: ledger.unsent("cases") == 0)
@@ -70,7 +72,7 @@ def test_a_leader_that_freezes_and_wakes_after_another_took_over_marks_nothing(p
 
 @pytest.mark.long
 def test_a_relay_that_comes_to_a_frozen_broker_waits_for_it(platform):
-    """Its connection is taken by the machine and answered by nobody."""
+    """The machine accepts its connection, but nobody responds."""
     with socket.create_server(("127.0.0.1", 0)) as silent, stopped(platform, "relay-cases"):
         uri = f"amqp://somebody:secret@127.0.0.1:{silent.getsockname()[1]}/%2F"
         with running(["chassis.relay", "cases"], beside(platform, "relay-cases"), AMQP_URI=uri):

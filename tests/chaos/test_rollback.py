@@ -1,5 +1,5 @@
-"""People work with today's platform while it goes back to a released version, as the guide says, and is upgraded again
-later."""
+"""Rollback: people work with today's platform while it goes back to a released version, as the guide says, and is
+upgraded again later."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
         dead = run_command(platform.environment, "events", "list-dead").splitlines()
         assert not {line.split("\t")[2] for line in dead} & {*old.events}, "it could not read what it knew"
 
-        # what the former release did not know has its effect after the next upgrade
+        # what the previous release did not know has its effect after the next upgrade
         for names in (new.programs.keys() - {"gateway"}, ["gateway"]):
             processes.roll(new, names, lambda: None)
         run_command(platform.environment, "events", "redrive", "--all")
@@ -65,7 +65,7 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
 
 
 def pass_migration(old, ledger, commit):
-    """Do what the guide says for Compose, whose containers wait for the migration of the former release."""
+    """Do what the guide says for Compose, whose containers wait for the migration of the previous release."""
 
     def revisions():
         return [ledger.query(service, "SELECT version_num FROM alembic_version") for service in topology.SERVICES]

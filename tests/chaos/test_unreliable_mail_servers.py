@@ -22,7 +22,8 @@ SEED = 7
 
 
 class Unreliable(MailServer):
-    """Refuses a fifth of all mails, some for good, and closes one connection in twenty after it has taken the mail."""
+    """Refuses a fifth of all mails, some permanently, and closes one connection in twenty after it has taken the
+    mail."""
 
     def __init__(self) -> None:
         super().__init__()

@@ -1,4 +1,5 @@
-"""A platform is upgraded from each released commit while people use it, in the order that `upgrade.sh` says."""
+"""Rolling upgrade: a platform is upgraded from each released commit while people use it, in the order that `upgrade.sh`
+says."""
 
 from __future__ import annotations
 
@@ -32,8 +33,8 @@ WARM_UP, MEASURING = 2, 6
 """In seconds."""
 
 MIXED = {"cases", "relay-cases", "gateway"}
-"""When half of the replicas of their steps are new, every page is opened. In the first step former and new services
-work side by side, in the second a former gateway has new services alone, and in the last there are two gateways."""
+"""When half of the replicas of their steps are new, every page is opened. In the first step old and new services work
+side by side, in the second an old gateway has new services alone, and in the last there are two gateways."""
 
 
 @pytest.fixture(params=RELEASED[::-1])
@@ -80,7 +81,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_doubles_nothing(
             types = {line.split("\t")[2] for line in dead}
             assert not types & {*old.events}, "a former program could not read what it knew"
 
-        # with the library of today the department's program goes on where the former one was
+        # with today's library the department's subscriber resumes where the old one stopped
         heard = stack.enter_context(listening(platform, DEPARTMENT, tmp_path))
         run_command(platform.environment, "events", "redrive", "--all")
         queues = topology.subscription_queue(DEPARTMENT, "cases").name, topology.subscription_queue(*WEBHOOK).name
@@ -100,7 +101,7 @@ def replace(processes, release, steps, load):
 
 
 def require_one_mail_each(platform, ledger, cases):
-    """What an applicant or an office has just done is told by mail at any hour, and each mail arrives once."""
+    """What an applicant or an office has just done is notified by mail at any hour, and each mail arrives once."""
     statement = (
         "SELECT id::text FROM deliveries WHERE channel = 'mail' AND number = ANY(%s)"
         " AND event IN ('case.submitted', 'case.accepted', 'case.approved')"

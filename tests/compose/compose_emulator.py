@@ -21,7 +21,7 @@ from tests.support.servers.processes import wait_until
 MOST_SECONDS = 400
 """How many seconds `up` waits until all services are healthy. This is long, because the machine may be busy."""
 INTERVAL_SECONDS = 3
-"""How many seconds lie between two health checks of a service that starts. Each check is a program of its own, and
+"""How many seconds lie between two health checks of a service that starts. Each check is a process of its own, and
 costs time."""
 DONE = "service_completed_successfully"
 
@@ -65,7 +65,7 @@ class Composed:
                 raise Failed(f"not healthy within {MOST_SECONDS} s: {', '.join(waiting)}\n{self.log_of(waiting[0])}")
             for name in waiting:
                 self._bring_on(wanted[name])
-            time.sleep(0.2)  # Compose, too, waits a little before it looks again
+            time.sleep(0.2)  # Compose, too, waits a little before it polls again
 
     def run(self, name: str, *arguments: str, variables: dict[str, str], typed: Sequence[str] = ()) -> str:
         """Run a service once, as `docker compose run --rm` does, and return what it prints. Each line of `typed`
@@ -93,8 +93,8 @@ class Composed:
         return done.stdout
 
     def ask(self, name: str, url: str) -> str:
-        """Request a URL from inside the network of the service `name`, and return the answer. The service itself need
-        not be running."""
+        """Request a URL from inside the network of the service `name`, and return the response body. The service itself
+        need not be running."""
         program = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=10).read().decode())"
         asking = Container(name, ["python", "-c", program, url], {})
         answer = self.folder / "logs" / f"{name}.asked"

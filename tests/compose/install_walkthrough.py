@@ -1,4 +1,4 @@
-"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md tells it.
+"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md describes it.
 
 Runs inside `containers.in_a_machine`.
 """
@@ -117,7 +117,7 @@ class FirstHour:
         return found and found[1]
 
     def change_a_key(self) -> None:
-        """Change a key in the four steps of docs/operate/run/keys.md, and check after each step that data that was
+        """Rotate a key in the four steps of docs/operate/run/keys.md, and check after each step that data that was
         encrypted with the old key can still be read."""
         draft = f"/drafts/{uuid.uuid4()}"
         _post(self.citizen, draft, item=ITEM, full_name="用旧密钥保存")
@@ -133,7 +133,7 @@ class FirstHour:
         return "用旧密钥保存" in self.citizen.get(f"{draft}/check").raise_for_status().text
 
     def let_a_department_in(self) -> None:
-        """Check that a department's program on another machine can read events from the broker. It signs in with a
+        """Check that a department's subscriber on another machine can read events from the broker. It signs in with a
         token, over TLS."""
         program = "dept-civil-affairs"
         owner = ("--department", "civil-affairs", "--grant", "client_credentials", "--scope", "cases events")

@@ -57,8 +57,8 @@ class Service:
 
     @property
     def ports(self) -> list[tuple[str, int, int]]:
-        """The ports that the service publishes. Each is a tuple: an address and a port of this machine, and the port of
-        the service."""
+        """The ports that the service publishes. Each is a tuple: an IP address and a port of this machine, and the port
+        of the service."""
         published = [("0.0.0.0:" + each if each.count(":") == 1 else each) for each in self.described.get("ports", [])]
         return [(host, int(port), int(own)) for host, port, own in (each.split(":") for each in published)]
 

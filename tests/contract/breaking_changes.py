@@ -1,5 +1,5 @@
-"""Compares two versions of a JSON Schema or an OpenAPI document. It finds where the newer one accepts less, or promises
-less."""
+"""Detects breaking changes between two versions of a JSON Schema or an OpenAPI document. It finds where the newer one
+accepts less, or promises less."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ _DEEPEST = 12
 
 
 class Comparison:
-    """Compares an older and a newer document. Its methods yield a line for each fault, which says where it is in the
-    document."""
+    """Compares an older and a newer document. Its methods yield a line for each breaking change, which says where it is
+    in the document."""
 
     def __init__(self, old: Schema, new: Schema) -> None:
         self._old, self._new = old, new
 
     def operations(self) -> Iterator[str]:
-        """Yield what a program that was written for the old OpenAPI document can no longer do, or no longer gets."""
+        """Yield what a client that was written for the old OpenAPI document can no longer do, or no longer gets."""
         for path, methods in self._old["paths"].items():
             for method, old in methods.items():
                 place = f"{method.upper()} {path}"
@@ -47,7 +47,7 @@ class Comparison:
             if key not in now:
                 yield f"{place} no longer takes {key[1]}"
             else:
-                # an address has no null: a parameter without a value is left out
+                # a URL has no null: a parameter without a value is left out
                 forms = [form for form in _forms(parameter["schema"]) if form.get("type") != "null"]
                 yield from self.taken(f"{place} {key[1]}", {"anyOf": forms}, now[key]["schema"])
 
@@ -72,7 +72,7 @@ class Comparison:
                     yield from self.given(f"{place} {status}", content.get("schema", {}), now.get("schema", {}))
 
     def taken(self, place: str, old: Schema, new: Schema, depth: int = 0) -> Iterator[str]:
-        """Yield the values that the schema `old` accepts and `new` refuses. The schemas are for something that programs
+        """Yield the values that the schema `old` accepts and `new` refuses. The schemas are for something that clients
         send."""
         old, new = self._resolved(old, self._old), self._resolved(new, self._new)
         if depth > _DEEPEST or old == new:
@@ -88,7 +88,8 @@ class Comparison:
         yield from self._members(place, old, new, depth, self.taken)
 
     def given(self, place: str, old: Schema, new: Schema, depth: int = 0) -> Iterator[str]:
-        """Yield what the schema `old` promises and `new` does not. The schemas are for something that programs get."""
+        """Yield what the schema `old` promises and `new` does not. The schemas are for something that clients
+        receive."""
         old, new = self._resolved(old, self._old), self._resolved(new, self._new)
         if depth > _DEEPEST or old == new:
             return

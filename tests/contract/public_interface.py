@@ -1,5 +1,5 @@
-"""Lists what other programs can use: our commands with their options, and the public names of the packages that they
-can import."""
+"""Lists the public interface: our commands with their options, and the public names of the packages that they can
+import."""
 
 from __future__ import annotations
 

@@ -33,8 +33,8 @@ QUEUE = "dept.parks.all"
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """A fault, and the alert that it must cause. `changes` are the metrics that it changes from the minute `BEGIN` on.
-    The alert fires `after` this many minutes, and the alerts in `also` fire with it."""
+    """An incident, and the alert that it must cause. `changes` are the metrics that it changes from the minute `BEGIN`
+    on. The alert fires `after` this many minutes, and the alerts in `also` fire with it."""
 
     changes: Night
     after: int

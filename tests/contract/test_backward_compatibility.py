@@ -1,5 +1,5 @@
-"""A program written against a released version still works: everything that this version offered still exists, and
-nothing has become stricter.
+"""Backward compatibility: a client written against a released version still works: everything that this version offered
+still exists, and nothing has become stricter.
 
 The folder `released` has the descriptions of these versions. Events and names of the second release are in those of the
 third.
@@ -44,8 +44,8 @@ BOUNDS = {"ge": "minimum", "le": "maximum"}
 """The names of limits in the descriptions of the first release, with the names that the same limits have now."""
 
 STILL_NULL = "GET /api/v1/verify/{code} 200/end_reason: it gives {'type': 'string'}"
-"""The only difference that breaks no program. Before 0.4 the member was described as null and nothing else, which the
-usual generators of clients cannot read. The answer is still null."""
+"""The only difference that breaks no client. Before 0.4 the member was described as null and nothing else, which the
+usual generators of clients cannot read. The value in the response is still null."""
 
 
 def released(name):
@@ -75,7 +75,7 @@ def test_generated_clients_keep_their_classes_and_functions(openapi, release):
 
 
 def test_a_text_may_be_written_otherwise_than_its_format_says(openapi):
-    """Programs of the first release may send a day as `2026年1月5日`, although the description now names a format. The
+    """Clients of the first release may send a day as `2026年1月5日`, although the description now names a format. The
     gateway must accept this. The service that reads the text reports errors in it."""
     door, headers = make_door(FakeRpc()), bearer(scope=" ".join(SCOPES))
     always = set(formats_told(released("openapi-second")))
@@ -92,7 +92,7 @@ def test_a_text_may_be_written_otherwise_than_its_format_says(openapi):
 
 
 def formats_told(document):
-    """Yield the texts for which the API's description names a `format`. Each is a tuple: method, path, and name of the
+    """Yield the strings for which the OpenAPI document names a `format`. Each is a tuple: method, path, and name of the
     parameter or member."""
     for path, operations in document["paths"].items():
         for method, operation in operations.items():
@@ -152,7 +152,7 @@ def test_the_packages_hold_the_names_that_they_did(release):
 
 
 def test_the_gateways_of_all_releases_can_call_the_services():
-    """During an upgrade, the old gateway runs beside the new services. The folder `released` has the calls of all
+    """During an upgrade, the old gateway runs beside the new services. The folder `released` has the RPCs of all
     released gateways, each as the number of its arguments and the names of others."""
     services = {each.name: each for each in (IdentityService, CasesService, NotifyService, RatingService)}
     for name, calls in released("calls").items():

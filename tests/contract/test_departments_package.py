@@ -1,5 +1,5 @@
-"""The departments' package has what their programs need, and nothing of the platform. `tests/installed` also installs
-it into an empty environment, which CI leaves out."""
+"""The departments' package has what their clients need, and nothing of the platform. `tests/installed` also installs it
+into an empty environment, which CI leaves out."""
 
 from __future__ import annotations
 

@@ -286,8 +286,8 @@ def test_compose_makes_every_account_with_the_password_that_its_process_has() ->
 
 
 BY_PROXY = {"gateway", "identity", "logout-identity", "registries-cases", "seals-cases", "sender-notify"}
-"""The processes that reach the internet through the operator's proxy. They call addresses that an operator has set.
-Addresses that other people have set are called without a proxy."""
+"""The processes that reach the internet through the operator's proxy. They request URLs that an operator has set. URLs
+that other people have set are requested without a proxy."""
 
 
 def test_compose_hands_the_proxy_on_to_those_that_use_it() -> None:

@@ -1,4 +1,4 @@
-"""The published events: their bytes are a promise to departments, so each is compared with a file."""
+"""The published events: their bytes are a promise to departments, so each is compared with a golden file."""
 
 import json
 from dataclasses import fields

@@ -1,4 +1,4 @@
-"""Pages work in browsers of the last seven years, which know less of what scripts and styles are written in."""
+"""Browser compatibility: pages work in browsers of the last seven years, which support less JavaScript and CSS."""
 
 import re
 import shutil

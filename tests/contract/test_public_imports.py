@@ -1,4 +1,4 @@
-"""What the manual tells programs and seal adapters to import exists (docs/integrate/compatibility.md)."""
+"""What the manual tells clients and seal adapters to import exists (docs/integrate/compatibility.md)."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""What the tests of a whole platform share: new citizens for each module, one generous timeout, the address, the
-command line, and the token by which strangers register."""
+"""What the tests of a whole platform share: new citizens for each module, one generous timeout, the base URL, the
+command line, and the token by which third-party clients register."""
 
 from __future__ import annotations
 

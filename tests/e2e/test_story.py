@@ -1,5 +1,5 @@
 """The demo's story: one citizen uses four channels, and a clerk acts for them. The case has one history, and everybody
-is told."""
+is notified."""
 
 import json
 
@@ -84,7 +84,7 @@ def test_the_citizen_is_told_by_mail_and_in_the_inbox(story):
 
 def test_ratings_count_in_the_public_figures_after_a_night(story, people, platform):
     assert story.rating["score"] == 5
-    # with fewer ratings, the figures would stay hidden
+    # with fewer ratings, the statistics would stay hidden
     for _ in range(5):
         number = people.file().raise_for_status().json()["number"]
         people.close(number)

@@ -43,7 +43,7 @@ class Environment:
         return subprocess.run(command, cwd=self._work, env=surroundings, capture_output=True, text=True, check=False)
 
     def type_faults(self, program: Path) -> str:
-        """Check a program with a strict type checker and the packages that are installed here. Return its faults, or an
+        """Check a script with a strict type checker and the packages that are installed here. Return its errors, or an
         empty text."""
         command = (sys.executable, "-m", "mypy", "--strict", "--python-executable", self.python, program)
         checked = subprocess.run(command, cwd=program.parent, capture_output=True, text=True, check=False)

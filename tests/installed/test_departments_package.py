@@ -1,4 +1,4 @@
-"""What a department installs: a small package, from a git address or as a wheel, and never beside the platform's."""
+"""What a department installs: a small package, from a git URL or as a wheel, and never beside the platform's."""
 
 from __future__ import annotations
 

@@ -78,7 +78,7 @@ def test_two_commands_start_a_platform_without_a_network_and_update_it(stick, ve
 
 
 def replace(file: Path, text: str) -> None:
-    """Write a file anew, so that another folder that has the same one keeps it."""
+    """Replace a file instead of overwriting it, so that another folder with a hard link to it keeps the old content."""
     file.unlink()
     file.write_text(text)
 

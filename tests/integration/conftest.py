@@ -1,4 +1,4 @@
-"""What the tests of single parts need. They use the real servers."""
+"""Fixtures of the integration tests, which use the real servers."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import wait_until
 
 PACKAGES = ("kubernetes-server", "kubernetes-client", "etcd")
-"""The packages of conda-forge that have the programs."""
+"""The packages of conda-forge that have the binaries."""
 PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
 TOKEN = "of-the-test"
 LONGEST_DOWNLOAD = 600
@@ -28,7 +28,7 @@ LONGEST_DOWNLOAD = 600
 
 
 def programs(folder: Path) -> Path:
-    """Return a folder with the programs of Kubernetes. They come from conda-forge the first time. Skip the test if
+    """Return a folder with the binaries of Kubernetes. They come from conda-forge the first time. Skip the test if
     there is no conda."""
     found = shutil.which("kube-apiserver")
     if found and all(shutil.which(name, path=Path(found).parent) for name in PROGRAMS):

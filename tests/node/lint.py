@@ -1,4 +1,4 @@
-"""`python -m tests.node.lint` looks for faults in the pages' scripts, and in those of the tests."""
+"""`python -m tests.node.lint` runs ESLint on the pages' scripts, and on those of the tests."""
 
 import subprocess
 import sys

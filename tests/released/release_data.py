@@ -1,4 +1,4 @@
-"""Starts today's platform with the data of a former release. Each folder beside this file has the databases, keys and
+"""Starts today's platform with the data of an earlier release. Each folder beside this file has the databases, keys and
 files of one release, from `first` (0.1) on. They come from a local run with invented people."""
 
 from __future__ import annotations

@@ -68,7 +68,7 @@ def test_the_department_reads_the_anonymous_ratings_and_no_table_says_whose_they
         assert {comment for (comment,) in cursor} == set(RATED.values())
         cursor.execute("SELECT count(*) FROM encounters WHERE number = ANY (%s) AND is_rated", [list(RATED)])
         assert cursor.fetchone() == (0,)
-    # one of these people was told about an answer
+    # one of these people was notified of an answer
     for message in people.sign_in("citizen").get("/api/v1/inbox?limit=100").raise_for_status().json()["items"]:
         assert not message["event"].startswith("rater.")
 

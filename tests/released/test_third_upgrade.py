@@ -1,5 +1,5 @@
 """Today's platform opens everything that the third release has stored: the cases of `make demo`, cases that wait for
-somebody, a draft with a document, a mandate, and the consents to a program that has registered itself."""
+somebody, a draft with a document, a mandate, and the consents to a dynamically registered client."""
 
 from __future__ import annotations
 

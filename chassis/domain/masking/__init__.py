@@ -1,7 +1,8 @@
-"""Hides people's names, numbers and addresses in what people have written, so that others may read the rest.
+"""Masking of personal data (PII): hides people's names, numbers and addresses in what people have written, so that
+others may read the rest.
 
-The dictionary that this needs takes half a second and 32 MB to load. So a process of its own loads it, masks many texts
-at once and ends. If it fails, there is no text at all, and never one that is not masked.
+The dictionary that this needs takes half a second and 32 MB to load. So a subprocess loads it, masks many texts at once
+and exits. If it fails, there is no text at all, and never one that is not masked.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ HIDDEN: Final = "**"
 """The text that replaces each masked part."""
 
 MOST_WAITED: Final = 120.0
-"""The time limit in seconds for all texts of one call. Ten thousand texts take two seconds, and on a busy machine ten
+"""The timeout in seconds for all texts of one call. Ten thousand texts take two seconds, and on a busy machine ten
 times that."""
 _ROOT: Final = Path(__file__).parents[3]
 

@@ -1,4 +1,4 @@
-"""Finds names by what stands beside them: a relative, an introduction, a title, or another name of a list.
+"""Finds names by context cues, the words beside them: a relative, an introduction, a title, or another name of a list.
 
 The dictionary misses names that are also words, or are made of words: 于洋, 付强, 高峰.
 """

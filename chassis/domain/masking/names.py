@@ -68,7 +68,7 @@ class _Words:
         return self._starts[place], self._starts[place + 1]
 
     def name_at(self, place: int) -> tuple[int, ...]:
-        """Return the places of the words that belong to a name, if one begins here."""
+        """Return the indexes of the words that belong to a name, if one begins here."""
         word = self.tagged[place][0]
         if word in _DOTS:
             return (place, *self._part(place, -1), *self._part(place, 1))
@@ -124,7 +124,7 @@ class _Words:
         return word in OFTEN_SURNAMES and 0 < len(near) < 3 and near not in BETWEEN
 
     def _given_name(self, place: int) -> tuple[int, ...]:
-        """Return the places of the given name after a surname: one word of two characters, or two of one."""
+        """Return the indexes of the given name after a surname: one word of two characters, or two of one."""
         word = self._chinese(place)
         if not word or len(word) > 2 or word in TITLES:
             return ()
@@ -151,7 +151,7 @@ class _Words:
         return self._chinese(place - 1) in INTRODUCING or self._chinese(place + 1) in TITLES
 
     def _part(self, place: int, step: int) -> Iterator[int]:
-        """Return the places of the words on one side of the dot in a name such as 阿依古丽·买买提."""
+        """Return the indexes of the words on one side of the dot in a name such as 阿依古丽·买买提."""
         near, length = place + step, 0
         while word := self._chinese(near):
             if (length > 1 and (word in BETWEEN or len(word) > 1)) or length + len(word) > _LONGEST_PART:

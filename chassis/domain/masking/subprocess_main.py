@@ -1,4 +1,4 @@
-"""The process that loads the dictionary. It reads a JSON list of texts, writes one of results, and ends.
+"""The masking subprocess, which loads the dictionary. It reads a JSON list of texts, writes one of results, and exits.
 
 `rjieba` loads it when it is imported. An object `Jieba` of our own would load it once more.
 """

@@ -1,4 +1,4 @@
-"""The access log: who has read or changed the account's data."""
+"""The access log (an audit log): who has read or changed the account's data."""
 
 from __future__ import annotations
 

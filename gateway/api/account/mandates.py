@@ -23,18 +23,19 @@ async def list_mandates(services: Services, actor: CasesActor) -> Response:
 
 @router.post("/mandates", status_code=201, response_model=Mandate)
 async def grant_mandate(services: Services, actor: ActorOfKnownProgram, grant: MandateGrant) -> Response:
-    """Offer a mandate to somebody. They find it among their own mandates, and accept it there. The answer does not show
-    whether this person exists.
+    """Offer a mandate to somebody. They find it among their own mandates, and accept it there. The response does not
+    show whether this person exists.
 
-    Only for programs that an operator has registered. The person is told on every channel that they have given a
-    mandate."""
+    Only for clients that an operator has registered. The person is notified on every channel that they have given a
+    mandate.
+    """
     arguments = (grant.agent, grant.item, grant.number, grant.until)
     return JSONResponse(await services.by(actor).call(identity.grant_mandate, *arguments), status_code=201)
 
 
 @router.post("/mandates/{mandate:code}/accept", status_code=204)
 async def accept_mandate(services: Services, actor: ActorOfKnownProgram, mandate: Id) -> Response:
-    """Accept a mandate that was offered to the caller. Only for programs that an operator has registered."""
+    """Accept a mandate that was offered to the caller. Only for clients that an operator has registered."""
     await services.by(actor).call(identity.accept_mandate, mandate)
     return Response(status_code=204)
 

@@ -263,8 +263,8 @@ class StillMissing(BaseModel):
 
 
 class Doubt(BaseModel):
-    """An answer of the form that cannot be true, or that only fills a gap. The applicant was asked about it on our own
-    pages. Ask them, or compare it with the documents."""
+    """A plausibility warning: an answer of the form that cannot be true, or that only fills a gap. The applicant was
+    asked about it on our own pages. Ask them, or compare it with the documents."""
 
     field: str
     rule: str = Field(

@@ -74,10 +74,11 @@ async def submit_case(
     filing: CaseFiling,
     idempotency_key: IdempotencyKey = None,
 ) -> Response:
-    """File a case. If you may have to repeat the call, send an `Idempotency-Key` that belongs to this application, such
-    as its number in your own program. Without one, a second call files a second case.
+    """File a case. If you may have to retry the request, send an `Idempotency-Key` that belongs to this application,
+    such as its number in your own system. Without one, a second request files a second case.
 
-    A partner files for somebody else: it also sends the `applicant`, and its own `reference` instead of a key."""
+    A partner files for somebody else: it also sends the `applicant`, and its own `reference` instead of a key.
+    """
     if actor.is_partner or filing.applicant is not None or filing.reference is not None:
         return await _submit_for_applicant(request, services, actor, filing)
     key = idempotency_key or new_key()
@@ -170,8 +171,8 @@ async def export_cases(
     """For officers and operators: download the list of cases, with its filters, as a file for spreadsheets. It has up
     to 50,000 rows.
 
-    If there are more, `Link` with `rel="next"` leads to the next file. The file has no personal data. Programs should
-    read the list of cases instead, since this file is made for spreadsheets: times are in the region's time zone
+    If there are more, `Link` with `rel="next"` leads to the next file. The file has no personal data. API clients
+    should read the list of cases instead, since this file is made for spreadsheets: times are in the region's time zone
     (`2026-12-21 07:30:00`), a tab before the case number keeps it a text, and an apostrophe keeps texts from being
     computed as formulas.
     """
@@ -199,7 +200,7 @@ async def get_history(services: Services, actor: CasesActor, number: str, purpos
 @router.post("/{number:code}/references", response_model=CaseReferences)
 async def add_reference(services: Services, actor: CasesActor, number: str, added: NewReference) -> Response:
     """For departments' own case systems: save the number that the case has there. Staff and the applicant then find the
-    case by it, too. A repeated call changes nothing."""
+    case by it, too. A repeated request changes nothing."""
     return JSONResponse(await services.by(actor).call(cases.add_reference, number, added.reference))
 
 
@@ -214,8 +215,9 @@ async def act_on_case(
 ) -> Response:
     """Do an action on a case, and get the case as it is then.
 
-    If the answer is 412, `changes` lists what has happened to the case since the version in `If-Match`. For staff, what
-    only the clock has written (`case.due-soon`, `case.overdue`, `case.escalated`, `case.limit-moved`) outdates nothing.
+    If the response is 412, `changes` lists what has happened to the case since the version in `If-Match`. For staff,
+    what only the clock has written (`case.due-soon`, `case.overdue`, `case.escalated`, `case.limit-moved`) outdates
+    nothing.
     """
     if is_for_official(actor, action.official):
         case = await _act_for_official(services, actor, number, action, if_match, idempotency_key)

@@ -1,4 +1,4 @@
-"""Whether the messages about a case have reached people."""
+"""Delivery status: whether the notifications about a case have reached people."""
 
 from __future__ import annotations
 

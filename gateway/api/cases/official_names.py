@@ -18,11 +18,11 @@ from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, identity
 
 TOLD_FOR_SECONDS: Final = 12 * 3_600
-"""After this time `cases` is told an officer's name again, because people change their names."""
+"""After this time an officer's name is sent to `cases` again, because people change their names."""
 
 
 def is_for_official(actor: Actor, official: Official | None) -> bool:
-    """Return whether a department's own system makes the call, which acts in the names of its officials. Raise
+    """Return whether a department's own system makes the request, which acts in the names of its officials. Raise
     `InsufficientScope` if anybody else names an `official`."""
     if official is not None and not actor.is_case_system:
         raise InsufficientScope(WORK_SCOPE)
@@ -34,8 +34,8 @@ def named(official: Official | None) -> dict[str, Any] | None:
 
 
 async def get_colleague(request: Request, services: Services, actor: CasesActor) -> Actor:
-    """Return the actor. If it is an officer, first tell `cases` their name. `cases` usually learns the name from our
-    pages, but an officer who works with another program never opens them."""
+    """Return the actor. If it is an officer, first send their name to `cases`. `cases` usually learns the name from our
+    pages, but an officer who works with another client never opens them."""
     if actor.has_role("officer") and not actor.is_for_another:
         told: TimedCache[None] = request.app.state.told_names
         # colleagues then read only the role, which is no reason to refuse the act

@@ -31,8 +31,8 @@ ProgressCode = Annotated[
 async def get_progress(services: Services, number: str, code: ProgressCode = "") -> Response:
     """Get the status and the dates of a case, without personal data. No token is needed.
 
-    If the number or the code is wrong, the answer is always the same 404. After too many tries it is 429. The code is
-    in the query, which the gateway keeps out of its log and its metrics. A proxy in front of it must not log the query
-    either.
+    If the number or the code is wrong, the response is always the same 404. After too many attempts it is 429. The code
+    is in the query, which the gateway keeps out of its log and its metrics. A proxy in front of it must not log the
+    query either.
     """
     return JSONResponse(await services.call(cases.get_progress, number, code), headers=NOT_KEPT)

@@ -1,5 +1,5 @@
-"""Actions that take something back from an applicant, such as revoking a result. One officer requests the action, and a
-colleague confirms it."""
+"""The four-eyes principle, for actions that take something back from an applicant, such as revoking a result. One
+officer requests the action, and a colleague confirms it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ async def ask_second_officer(
     """For officers: ask a colleague to confirm what takes something back from the applicant. Nothing changes until
     then, and the request ends if somebody changes the case. `reopen` needs `If-Match`.
 
-    The answer is 409 if you may do this alone, or if a colleague has asked for something already.
+    The response is 409 if you may do this alone, or if a colleague has asked for something already.
     """
     arguments = (number, asking.act, asking.reason, asking.note, etags.named_in(if_match))
     return JSONResponse(await services.by(actor).call(cases.ask_second_officer, *arguments), 201)

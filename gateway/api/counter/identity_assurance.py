@@ -1,4 +1,4 @@
-"""Levels of identity assurance, for the programs of the counter."""
+"""Levels of identity assurance, for the API clients of the counter."""
 
 from __future__ import annotations
 

@@ -40,7 +40,7 @@ async def prove_presence(
 @router.post("/presence/codes", status_code=202, response_model=CodeSent)
 async def send_presence_code(services: Services, actor: CasesActor, sending: CodeSending) -> Response:
     """Send a code to a citizen's phone, with which they can prove at the counter who they are. The code is only sent if
-    the number is confirmed for an account, but the answer is the same for every number."""
+    the number is confirmed for an account, but the response is the same for every number."""
     sent = await services.by(actor).call(identity.send_presence_code, sending.phone)
     return JSONResponse(sent, status_code=202)
 

@@ -1,4 +1,4 @@
-"""The standard texts of a department. Its officers choose from them when they write to people."""
+"""The standard texts (canned responses) of a department. Its officers choose from them when they write to people."""
 
 from __future__ import annotations
 

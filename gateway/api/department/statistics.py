@@ -1,4 +1,4 @@
-"""Figures of a department's cases."""
+"""Statistics of a department's cases."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ async def get_case_statistics(
     until: Month = None,
     region: Region = None,
 ) -> Response:
-    """Get the figures of a department's cases. They are for its officers and programs. Operators get those of any
-    department, or of all together. Officers of a region's hall only get the figures of this hall's region.
+    """Get the statistics of a department's cases. They are for its officers and API clients. Operators get those of any
+    department, or of all together. Officers of a region's hall only get the statistics of this hall's region.
 
-    `now` is counted every 15 seconds. The figures of a month include each event within seconds.
+    `now` is counted every 15 seconds. The statistics of a month include each event within seconds.
     """
     asked = (department, item, since, until, region)
     figures = await services.by(actor).call(cases.get_case_statistics, *asked)
-    # whoever reads these day after day could tell one person from the difference, so only the page has them
+    # whoever reads these day after day could identify one person from the difference, so only the page has them
     shown = {name: value for name, value in figures.items() if name != "fairness"}
     return JSONResponse(shown, headers={"Cache-Control": "no-store"})

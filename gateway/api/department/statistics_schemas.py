@@ -1,4 +1,4 @@
-"""The schemas of a department's figures."""
+"""The schemas of a department's statistics."""
 
 from __future__ import annotations
 

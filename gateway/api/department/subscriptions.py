@@ -1,4 +1,4 @@
-"""Subscriptions of a department or an outside organisation to the events of cases."""
+"""Subscriptions of a department or an external organisation to the events of cases."""
 
 from __future__ import annotations
 
@@ -67,10 +67,10 @@ async def get_subscription(services: Services, actor: Subscriber, name: str) -> 
 async def change_subscription(
     services: Services, endpoints: WebhookEndpoints, actor: Subscriber, name: str, change: SubscriptionChange
 ) -> Response:
-    """Change the filter of a subscription, or the address of its webhook. What you leave out does not change. No event
-    is lost or sent twice.
+    """Change the filter of a subscription, or the URL of its webhook. What you leave out does not change. No event is
+    lost or sent twice.
 
-    Events from before the change still follow the former filter, even if they arrive later. Events after the answer
+    Events from before the change still follow the previous filter, even if they arrive later. Events after the response
     follow the new one.
     """
     await _require_allowed(endpoints, actor, change.url)
@@ -91,7 +91,7 @@ async def replay_subscription(services: Services, actor: Subscriber, name: str, 
     """Send a part of the history again, in addition to new events. Each of these messages has the header
     `onehall-replay`.
 
-    The answer is 409 if another part is still being sent, if the last request was less than a minute ago, or if more
+    The response is 409 if another part is still being sent, if the last request was less than a minute ago, or if more
     than 100,000 events are waiting.
     """
     replay = await services.by(actor).call(cases.replay_subscription, name, wanted.from_, wanted.until)
@@ -109,11 +109,11 @@ async def list_replays(
 
 @router.post("/{name:code}/dead-letters", status_code=202, response_model=Settling)
 async def settle_dead_letters(services: Services, actor: Subscriber, name: str, wanted: SettlingRequest) -> Response:
-    """Put events that your program has given up back into its queue, or drop them. The command `onehall-dead` does
-    this.
+    """Put events that your client could not handle (dead letters) back into its queue, or drop them. The command
+    `onehall-dead` does this.
 
-    The events are sorted by case and `sequence`, and go to the end of the queue. So your program may already have
-    handled later events of the same cases. If another such request is still running, the answer is 409.
+    The events are sorted by case and `sequence`, and go to the end of the queue. So your client may already have
+    handled later events of the same cases. If another such request is still running, the response is 409.
     """
     settling = await services.by(actor).call(cases.settle_dead_letters, name, wanted.action, wanted.events)
     return JSONResponse(settling, 202, {"Location": f"/api/v1/subscriptions/{name}/dead-letters/{settling['id']}"})
@@ -129,13 +129,13 @@ async def trigger_event(services: Services, actor: Subscriber, name: str, wanted
     """Send an event of any type to this subscription only, about an existing case. The command `onehall-trigger` does
     this.
 
-    This is for developers. It only works on a local platform; elsewhere the answer is 403.
+    This is for developers. It only works on a local platform; elsewhere the response is 403.
     """
     return JSONResponse(await services.by(actor).call(cases.trigger_event, name, wanted.type), 202)
 
 
 async def _require_allowed(endpoints: Endpoints, actor: Actor, url: str | None) -> None:
-    """Check the address of a webhook, if the request has one. Raise `NotPermitted` for callers without a department or
+    """Check the URL of a webhook, if the request has one. Raise `NotPermitted` for callers without a department or
     organisation.
 
     `cases` would refuse these callers as well. But the check looks up the host in DNS, and they must not be able to

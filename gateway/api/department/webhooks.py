@@ -1,4 +1,4 @@
-"""Webhooks of subscriptions: the answers of their endpoints, deliveries that were given up, and their secrets."""
+"""Webhooks of subscriptions: the responses of their endpoints, failed deliveries, and their secrets."""
 
 from __future__ import annotations
 
@@ -50,8 +50,8 @@ async def list_deliveries(
 
 @router.post("/deliveries/{delivery:id}/retry", status_code=202, response_model=Delivery)
 async def retry_delivery(services: Services, actor: Subscriber, name: str, delivery: int) -> Response:
-    """Send an event again whose delivery was given up. Later events of its case may already have arrived: compare
-    `sequence`."""
+    """Send an event again whose delivery has failed for good. Later events of its case may already have arrived:
+    compare `sequence`."""
     return JSONResponse(await services.by(actor).call(cases.retry_delivery, name, delivery), 202)
 
 
@@ -63,12 +63,12 @@ async def rotate_secret(services: Services, actor: Subscriber, name: str) -> Res
 
 @router.post("/resume", status_code=204, response_class=Response)
 async def resume_webhook(services: Services, actor: Subscriber, name: str) -> Response:
-    """Start sending events to an endpoint again at once, if it rests after failures or was disabled."""
+    """Start sending events to an endpoint again at once, if it is paused after failures or was disabled."""
     await services.by(actor).call(cases.resume_webhook, name)
     return Response(status_code=204)
 
 
 @router.post("/test", status_code=202, response_model=TestEvent)
 async def send_test(services: Services, actor: Subscriber, name: str) -> Response:
-    """Send an event of type `onehall.test`. It is signed and repeated like any other event."""
+    """Send an event of type `onehall.test`. It is signed and retried like any other event."""
     return JSONResponse(await services.by(actor).call(cases.send_test, name), 202)

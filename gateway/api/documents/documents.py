@@ -1,4 +1,4 @@
-"""Documents of drafts and cases: uploading their files by a form, and reading them. Resumable uploads are in
+"""Documents of drafts and cases: uploading their files by a multipart form, and reading them. Resumable uploads are in
 `uploads`."""
 
 from __future__ import annotations
@@ -130,7 +130,7 @@ async def _taken(
 async def read_document(
     services: Services, actor: CasesActor, files: Stored, file: Id, purpose: Purpose = None
 ) -> Response:
-    """Download a file. The answer is 409 until the file has been checked."""
+    """Download a file. The response is 409 until the file has been checked."""
     return await files.give_out(await services.by(actor).call(cases.get_attachment, file, purpose))
 
 

@@ -44,7 +44,7 @@ router = make_router("documents", "/uploads")
 
 
 def _tus_headers(**more: tuple[str, bool]) -> dict[str, Any]:
-    """Return the request headers of the tus protocol for the API's description. `more` has what each header contains,
+    """Return the request headers of the tus protocol for the OpenAPI document. `more` has what each header contains,
     and whether it is required."""
     headers = {"Tus-Resumable": (f"`{VERSION}`", True)} | {name.replace("_", "-"): said for name, said in more.items()}
     text = {"type": "string"}
@@ -57,8 +57,8 @@ def _tus_headers(**more: tuple[str, bool]) -> dict[str, Any]:
 
 
 async def require_version(request: Request) -> None:
-    """Answer 412 if the client uses a version of the protocol that is not supported ("the Server MUST respond with"
-    it)."""
+    """Respond with 412 if the client uses a version of the protocol that is not supported ("the Server MUST respond
+    with" it)."""
     if request.headers.get("tus-resumable") != VERSION:
         raise HTTPException(412, headers={"Tus-Version": VERSION})
 
@@ -67,7 +67,7 @@ Tus = Annotated[None, Depends(require_version)]
 
 
 class SaysVersion:
-    """Middleware that adds the header `Tus-Resumable` to answers. It "MUST be included in every request and response
+    """Middleware that adds the header `Tus-Resumable` to responses. It "MUST be included in every request and response
     except for OPTIONS requests"."""
 
     def __init__(self, app: ASGIApp) -> None:
@@ -85,7 +85,7 @@ class SaysVersion:
 
 @router.options("", include_in_schema=False)
 async def describe() -> Response:
-    """Answer which versions and extensions of the protocol the server supports, and how large a file may be. This needs
+    """Report which versions and extensions of the protocol the server supports, and how large a file may be. This needs
     no token, since clients ask before they have one."""
     said = {
         "Tus-Version": VERSION,
@@ -131,7 +131,7 @@ async def get_offset(services: Services, actor: CasesActor, upload: Id, _: Tus) 
     file = await services.by(actor).call(cases.get_upload, upload, with_metadata=True)
     said = {"Upload-Offset": str(file["received"]), "Upload-Length": str(file["length"])}
     if file["metadata"]:
-        # the answer has the metadata "and its value as specified by the Client during the creation"
+        # the response has the metadata "and its value as specified by the Client during the creation"
         said["Upload-Metadata"] = file["metadata"]
     return Response(status_code=200, headers=said | _expires(file))
 

@@ -39,7 +39,7 @@ async def list_messages(
     that the caller's department has to answer instead, the most urgent first.
 
     The member `beginning` shows the first words of a message. So a message counts as read as soon as a department's
-    list contains it, and its author is told.
+    list contains it, and its author is notified.
     """
     if show is None:
         return JSONResponse(await services.by(actor).call(rating.list_own_messages, cursor, limit))

@@ -81,8 +81,8 @@ async def renew_draft(services: Services, actor: CasesActor, draft: Id) -> Respo
 async def submit_draft(
     services: Services, actor: CasesActor, draft: Id, submission: DraftSubmission | None = None
 ) -> Response:
-    """File the draft as it is saved. It becomes a case or a joint case. If you repeat the call, you get the same case
-    again."""
+    """File the draft as it is saved. It becomes a case or a joint case. If you repeat the request, you get the same
+    case again."""
     asked = submission or DraftSubmission()
     declared: list[Any] = [asked.declarations] if asked.declarations else []
     options = await filing_options(services, actor, **({"consents": asked.consents} if asked.consents else {}))

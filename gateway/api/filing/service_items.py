@@ -1,4 +1,4 @@
-"""The catalogue of service items, which is public, and the known answers for their forms."""
+"""The catalogue of service items, which is public, and the known answers that prefill their forms."""
 
 from __future__ import annotations
 

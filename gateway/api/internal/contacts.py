@@ -1,4 +1,5 @@
-"""Addresses of accounts for messages, for the platform's own programs."""
+"""Contact details of accounts (email addresses, phone numbers, postal addresses) for notifications, for the platform's
+own processes."""
 
 from __future__ import annotations
 

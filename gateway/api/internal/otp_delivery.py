@@ -1,4 +1,4 @@
-"""One-time codes and security notices that wait to be sent, for the program of the platform that sends them."""
+"""One-time codes (OTP) and security notices that wait to be sent, for the platform's own process that sends them."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ async def answer_claims(services: Services, actor: CodesActor, question: CodesQu
 
 @router.post("/codes/announced", response_model=dict[str, dict[str, Any]])
 async def get_announced(services: Services, actor: CodesActor, question: CodesQuestion) -> Response:
-    """Get the phone numbers of people who have to be told that somebody has sent them a request, for example to act for
-    them. Send each of them a message about it. It contains no code.
+    """Get the phone numbers of people who have to be notified that somebody has sent them a request, for example to act
+    for them. Send each of them a message about it. It contains no code.
 
     Like for `/codes`, the body has the ids of the challenges.
     """
@@ -47,7 +47,7 @@ async def get_announced(services: Services, actor: CodesActor, question: CodesQu
 @router.post("/security-notices", response_model=dict[str, dict[str, Any]])
 async def get_security_notices(services: Services, actor: CodesActor, question: SecurityNoticesQuestion) -> Response:
     """Get changes of how accounts are protected, such as a new password, and the addresses at which their owners have
-    to be told about them."""
+    to be notified about them."""
     return JSONResponse(await services.by(actor).call(identity.get_security_notices, question.notices))
 
 

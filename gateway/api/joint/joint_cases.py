@@ -20,7 +20,7 @@ router = make_router("joint cases", "/joint-cases")
 async def submit_joint_case(
     services: Services, actor: CasesActor, filing: JointFiling, idempotency_key: IdempotencyKey = None
 ) -> Response:
-    """File a joint case. If you may have to repeat the call, send an `Idempotency-Key`, as for `POST /cases`."""
+    """File a joint case. If you may have to retry the request, send an `Idempotency-Key`, as for `POST /cases`."""
     key = idempotency_key or new_key()
     said = await filing_options(services, actor, **filing.model_dump(exclude={"item", "form"}))
     filed = await services.by(actor).call(cases.submit_joint_case, filing.item, filing.form, key, **said)

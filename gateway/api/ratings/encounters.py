@@ -37,7 +37,7 @@ async def list_encounters(services: Services, actor: CasesActor, number: str) ->
 async def rate_encounter(
     services: Services, actor: CasesActor, number: str, sequence: Sequence, opinion: EncounterRatingGiving
 ) -> Response:
-    """Rate an encounter. The `code` of an anonymous rating is only shown in this answer. Its author needs the code to
+    """Rate an encounter. The `code` of an anonymous rating is only shown in this response. Its author needs the code to
     read the department's answer at `/rate/answer`."""
     given = await rate(services, actor, number, sequence, opinion)
     return JSONResponse(given, status_code=201, headers=NOT_KEPT)

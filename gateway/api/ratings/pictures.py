@@ -42,7 +42,7 @@ class Picture(BaseModel):
 
 @router.post("", status_code=201, response_model=Picture, openapi_extra=_FORM)
 async def send_picture(request: Request, services: Services, actor: CasesActor, files: Stored) -> Response:
-    """Upload a picture. Only its pixels are kept. If no rating or message names its `id` within a day, it is
+    """Upload a picture. Only its pixels are stored. If no rating or message names its `id` within a day, it is
     deleted."""
     form = FileForm(request)
     await form.begin()

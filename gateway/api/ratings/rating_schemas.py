@@ -1,4 +1,4 @@
-"""The schemas of ratings and their figures."""
+"""The schemas of ratings and their statistics."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ class FollowedRating(Rating):
 
 
 class RatingFigures(BaseModel):
-    """Figures of ratings. A count is null if it is below `smallest_count`, and otherwise rounded to a multiple of it. A
-    share is between 0 and 1, and null if it would be based on no ratings, or on too few."""
+    """Statistics of ratings. A count is null if it is below `smallest_count`, and otherwise rounded to a multiple of
+    it. A share is between 0 and 1, and null if it would be based on no ratings, or on too few."""
 
     rated: int | None
     scores: dict[str, int | None]
@@ -58,7 +58,7 @@ class RatingFigures(BaseModel):
 
 
 class PlaceFigures(RatingFigures):
-    """The figures of one month, department, region, item, hall, window or channel. Lists of them begin with the best
+    """The statistics of one month, department, region, item, hall, window or channel. Lists of them begin with the best
     one."""
 
     month: str | None = None
@@ -72,7 +72,7 @@ class PlaceFigures(RatingFigures):
 
 
 class KnownPlaces(BaseModel):
-    """The departments, regions and months that have figures."""
+    """The departments, regions and months that have statistics."""
 
     departments: list[str]
     regions: list[str]

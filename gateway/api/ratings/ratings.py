@@ -1,4 +1,4 @@
-"""The rating of a closed case, which can be given once, and the public figures."""
+"""The rating of a closed case, which can be given once, and the public statistics."""
 
 from __future__ import annotations
 
@@ -28,21 +28,21 @@ Month = Annotated[
 _SHAPES = ("RatingGiving", "EncounterRatingGiving")
 ClosingRatingGiving = Annotated[
     EncounterRatingGiving,
-    # `RatingGiving` allows nothing that `EncounterRatingGiving` does not allow. It is still listed, because programs
-    # whose client was generated from an earlier description use its name
+    # `RatingGiving` allows nothing that `EncounterRatingGiving` does not allow. It is still listed, because clients
+    # that were generated from an earlier OpenAPI document use its name
     WithJsonSchema({"anyOf": [{"$ref": f"#/components/schemas/{name}"} for name in _SHAPES]}),
 ]
 
 _RELEASED = 2
 """How many arguments `rating.get_statistics` accepted in the first release. During an upgrade, a service of that
-release may still answer, so later arguments are only sent if they have a value."""
+release may still respond, so later arguments are only sent if they have a value."""
 
 
 @router.post("/cases/{number:code}/rating", status_code=201, response_model=Rating | ClosingRating)
 async def rate_case(services: Services, actor: CasesActor, number: str, opinion: ClosingRatingGiving) -> Response:
     """Rate the closing of a case. It takes the same members as the rating of an encounter."""
     if opinion.model_fields_set <= RatingGiving.model_fields.keys():
-        # programs for the first release send only these members, and expect the answers of that release
+        # clients for the first release send only these members, and expect the responses of that release
         case = await services.by(actor).call(cases.get_case, number)
         given = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
         return JSONResponse(given, status_code=201)
@@ -52,7 +52,7 @@ async def rate_case(services: Services, actor: CasesActor, number: str, opinion:
         if missing.args[:1] == ("encounter",):
             raise CaseNotClosed(number) from missing
         raise
-    # `rating` does not keep the number and the time of an anonymous rating, but answers at this address have always had
+    # `rating` does not store the number and the time of an anonymous rating, but responses at this path have always had
     # them
     known = {"number": number, "at": clock.now().isoformat().replace("+00:00", "Z")}
     return JSONResponse(known | given, status_code=201, headers=NOT_KEPT)
@@ -76,10 +76,10 @@ async def get_statistics(
     window: Filter = None,
     channel: Filter = None,
 ) -> Response:
-    """Get public figures about ratings.
+    """Get public statistics about ratings.
 
     `items` covers all ratings since the beginning, and only `item` and `department` filter it. `figures` covers one
-    month, or the last twelve months. `/figures/ratings.csv` has the same figures for spreadsheets. New ratings are
+    month, or the last twelve months. `/figures/ratings.csv` has the same statistics for spreadsheets. New ratings are
     added at night, at least five at once.
     """
     asked = [item, department, region, month, hall, window, channel]

@@ -41,11 +41,10 @@ async def download_result(
     purpose: Purpose = None,
 ) -> Response:
     """Download the certificate or decision as a PDF. In `zh-Hans` it bears the electronic seal of its issuer as soon as
-    there is one. Its holder can see who downloaded it, when, and through which
-    channel.
+    there is one. Its holder can see who downloaded it, when, and through which channel.
 
-    The answer is 404 for a case without a decision, and 409 for a result that was revoked or superseded, or whose photo
-    is damaged.
+    The response is 404 for a case without a decision, and 409 for a result that was revoked or superseded, or whose
+    photo is damaged.
     """
     language = lang or preferred(request.headers.get("accept-language", ""))
     base_url = request.app.state.settings.base_url
@@ -69,7 +68,7 @@ async def download_sealed_result(
     """Download the certificate or decision with the electronic seal of its issuer. It is in Chinese, and its bytes are
     always the same. Its holder can see who downloaded it.
 
-    The answer is 404 if there is no result, or if this city has no seal service. It is 409 for a result that was
+    The response is 404 if there is no result, or if this city has no seal service. It is 409 for a result that was
     revoked or superseded, and while the seal is on its way: try again some minutes later.
     """
     return await give_sealed(services, request.app.state.files.store, actor, number, purpose=purpose)
@@ -114,8 +113,8 @@ async def list_certificates(
 @router.get("/verify/{code}", response_model=Verification)
 async def verify(services: Services, code: str) -> Response:
     """Check whether a document is valid, by the code that is printed on it. Spaces and capitals make no difference. No
-    token is needed, and the answer has no personal data.
+    token is needed, and the response has no personal data.
 
-    For a wrong code, the answer is always the same 404. After too many wrong codes from one address it is 429.
+    For a wrong code, the response is always the same 404. After too many wrong codes from one IP address it is 429.
     """
     return JSONResponse(await services.call(cases.get_verification, code[:100]), headers=NOT_KEPT)

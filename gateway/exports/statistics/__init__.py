@@ -1,1 +1,1 @@
-"""Public figures about ratings: a page, a file for spreadsheets, and a report for each month."""
+"""Exports of statistics about ratings and cases: CSV files, Excel workbooks, and a PDF report for each month."""

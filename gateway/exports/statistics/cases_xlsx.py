@@ -1,8 +1,8 @@
-"""The figures of a department's cases as an Excel workbook, in the words of their page. All its tables of cases are on
-one sheet, one below the other, and the documents that others have requested on a second one.
+"""The statistics of a department's cases as an Excel workbook, in the words of their page. All its tables of cases are
+on one sheet, one below the other, and the documents that others have requested on a second one.
 
-As in the API, the figures about groups of people who fare worse are left out. By comparing several such files, somebody
-could single out one person.
+As in the API, the statistics about groups of people who fare worse are left out. By comparing several such files,
+somebody could single out one person.
 """
 
 from __future__ import annotations

@@ -1,5 +1,5 @@
-"""The report with the public figures of a month, as a PDF in one language. It is made when somebody opens it, and kept
-until its figures change. The figures of a past month no longer change."""
+"""The report with the public statistics of a month, as a PDF in one language. It is rendered when somebody opens it,
+and cached until its statistics change. The statistics of a past month no longer change."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ async def make(figures: Figures, say: Catalogue) -> bytes:
 
 
 def said(figures: Figures, say: Catalogue) -> dict[str, Any]:
-    """Return the texts and figures that the template `report.typ` prints. Each table's bars have a length from 0 to
+    """Return the texts and numbers that the template `report.typ` prints. Each table's bars have a length from 0 to
     100."""
     counted, total = figures.counted, figures.counted["total"]
     month = date.fromisoformat(f"{counted['from']}-01")
@@ -74,7 +74,7 @@ def said(figures: Figures, say: Catalogue) -> dict[str, Any]:
 
 
 def notes(figures: Figures, say: Catalogue) -> list[str]:
-    """Return the notes below the figures, which explain to readers how they were counted."""
+    """Return the notes below the statistics, which explain to readers how they were counted."""
     smallest = figures.counted["smallest_count"]
     rounded = [say("public-figures.rounded", count=smallest)] if smallest > 1 else []
     by_default = [say("public-figures.by-default")] if figures.counted["total"].get("by_default") else []

@@ -1,4 +1,4 @@
-"""Gets public figures, and the names of the departments, items and so on in them. This takes two calls."""
+"""Loads the public statistics, and the names of the departments, items and so on in them. This takes two RPCs."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ LISTS: Final[Mapping[str, str]] = {
     "halls": "hall",
     "channels": "channel",
 }
-"""The names of the lists of figures. Each is mapped to the member of its rows that says what the row is about, such as
-`department`."""
+"""The names of the lists of statistics. Each is mapped to the member of its rows that says what the row is about, such
+as `department`."""
 # in the order of the arguments of `cases.get_names`
 _NAMED: Final = ("departments", "regions", "items", "halls")
 
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """Public figures about ratings, with the names of the departments, items and so on in them.
+    """Public statistics about ratings, with the names of the departments, items and so on in them.
 
-    `counted` is the answer of `rating.get_figures`. `names` has the name of each code, for each of the `LISTS`.
+    `counted` is the response of `rating.get_figures`. `names` has the name of each code, for each of the `LISTS`.
     """
 
     counted: dict[str, Any]
@@ -50,8 +50,8 @@ class Figures:
 
 
 async def load(rpc: Rpc, asked: Mapping[str, str]) -> Figures:
-    """Get the public figures, and the names of everything in them. `asked` may have the filters `department`, `region`
-    and `month`. If a filter is invalid, `counted["faults"]` says so."""
+    """Get the public statistics, and the names of everything in them. `asked` may have the filters `department`,
+    `region` and `month`. If a filter is invalid, `counted["faults"]` says so."""
     counted = await rpc.call(rating.get_figures, *(asked.get(name) for name in ("department", "region", "month")))
     codes = {kind: {row[LISTS[kind]] for row in counted[kind]} for kind in _NAMED}
     for kind in ("departments", "regions"):

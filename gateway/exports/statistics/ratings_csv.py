@@ -1,4 +1,5 @@
-"""The figures as a file for spreadsheets: one row for each month, department, region, item, hall and channel."""
+"""The public statistics of ratings as a CSV file: one row for each month, department, region, item, hall and
+channel."""
 
 from __future__ import annotations
 
@@ -20,7 +21,8 @@ _SIGNS: Final = {"at_least": ">=", "at_most": "<="}
 
 
 def written(figures: Figures, say: Catalogue) -> bytes:
-    """Return the figures as a CSV file. Its first row has the names of the columns, and the second one the totals."""
+    """Return the statistics as a CSV file. Its first row has the names of the columns, and the second one the
+    totals."""
     counted = figures.counted
     rows = [_cells(figures, counted["total"], "total", "", "")]
     for kind, member in LISTS.items():

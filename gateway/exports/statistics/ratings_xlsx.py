@@ -1,4 +1,5 @@
-"""The figures as an Excel workbook, in the words of their page. Its rows are those of the CSV file."""
+"""The public statistics of ratings as an Excel workbook, in the words of their page. Its rows are those of the CSV
+file."""
 
 from __future__ import annotations
 

@@ -24,13 +24,13 @@ nobody could recognise a face."""
 
 
 async def printed(open_file: Callable[[], IO[bytes]]) -> bytes:
-    """Return the picture as a small JPEG, encoded anew, since the file comes from a stranger. Raise `FileRefused` if it
+    """Return the picture as a small JPEG, re-encoded, since the file comes from a stranger. Raise `FileRefused` if it
     is damaged anywhere."""
     return await sandbox_runner.call(fitted, open_file, [JPEG], _MOST_BYTES) or b""
 
 
 async def tell_of_damage(rpc: Rpc, file: str, error: FileRefused) -> None:
-    """Tell `cases` that a stored picture cannot be shown. If it is the photo of a certificate, it counts as missing
-    from now on, and staff can ask for another one."""
+    """Report to `cases` that a stored picture cannot be shown. If it is the photo of a certificate, it counts as
+    missing from now on, and staff can ask for another one."""
     with suppress(ServiceError):
         await rpc.by(SYSTEM).call(cases.save_checked, file, {"fault": error.fault})

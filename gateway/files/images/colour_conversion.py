@@ -1,4 +1,5 @@
-"""Converts a picture to what every screen and printer can show: upright, on white, in 1 bit, grey or sRGB."""
+"""Colour conversion: converts a picture to what every screen and printer can show: upright, on white, in 1 bit, grey or
+sRGB."""
 
 from __future__ import annotations
 
@@ -46,7 +47,7 @@ def _in_srgb(picture: Image.Image, profile: bytes) -> Image.Image:
         own = ImageCms.ImageCmsProfile(io.BytesIO(profile))
         shown = ImageCms.profileToProfile(picture, own, ImageCms.createProfile("sRGB"), outputMode="RGB")
     except (ImageCms.PyCMSError, OSError, ValueError):
-        # like other programs, ignore a broken profile, or one for other colours than the picture has
+        # like other software, ignore a broken profile, or one for other colours than the picture has
         return picture
     if shown is None or picture.mode == "1":
         return picture

@@ -1,7 +1,7 @@
-"""Converts a picture of any format to a JPEG, PNG or PDF that its document accepts, and shrinks it no more than
-necessary.
+"""Image conversion: converts a picture of any format to a JPEG, PNG or PDF that its document accepts, and shrinks it no
+more than necessary.
 
-This decodes untrusted files, so it runs in a process of its own (`apart`).
+This decodes untrusted files, so it runs in a sandboxed subprocess.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ def fitted(file: IO[bytes], types: Sequence[str], most: int) -> bytes:
     try:
         return _fitted(file, types, most)
     except (OSError, ValueError, SyntaxError) as error:
-        # the phone that took the picture can save it as JPEG, so this fault has a text that says how
+        # the phone that took the picture can save it as JPEG, so this error has a text that says how
         raise FileRefused("heic" if _may_be_heic(file) else "broken") from error
 
 

@@ -1,6 +1,6 @@
 """Decodes HEIC photos with the system's libheif, through the C functions that every version since 1.15 has.
 
-The file is untrusted, so this runs in a process of its own (`apart`).
+The file is untrusted, so this runs in a sandboxed subprocess.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Pages of a PDF as pictures, for officers who decide by a document, and for programs that cannot print a PDF."""
+"""Pages of a PDF as pictures, for officers who decide by a document, and for clients that cannot print a PDF."""
 
 from __future__ import annotations
 

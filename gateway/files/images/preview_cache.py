@@ -1,7 +1,7 @@
-"""Remembers small pictures and pages that were drawn from files.
+"""An LRU cache with a TTL for thumbnails and page images that were rendered from files.
 
-Browsers must not keep them, because several people may use one computer. So they ask for the same pictures again each
-time a page is opened, and drawing one takes longer than everything else in the page.
+Browsers must not cache them, because several people may use one computer. So they request the same pictures again each
+time a page is opened, and rendering one takes longer than everything else in the page.
 """
 
 from __future__ import annotations
@@ -14,14 +14,14 @@ from typing import Final
 
 MOST_BYTES: Final = 48 * 1024 * 1024
 SECONDS: Final = 1800
-"""How long a picture is remembered after somebody last saw it. In this time, a person fills in a form, or decides a
+"""How long a picture is cached after somebody last saw it. In this time, a person fills in a form, or decides a
 case."""
 
 
 class MadePictures:
-    """Keeps the pictures that were seen last, in memory only. The caller checks each time who may see them.
+    """Caches the pictures that were seen last, in memory only. The caller checks each time who may see them.
 
-    If several requests ask for the same picture at once, it is drawn once.
+    If several requests ask for the same picture at once, it is rendered once.
     """
 
     def __init__(self, most: int = MOST_BYTES, clock: Callable[[], float] = time.monotonic) -> None:

@@ -1,9 +1,10 @@
-"""Removes what a camera or a program has written into a picture: the place, the time, the device, and its owner.
+"""Strips metadata (EXIF, XMP) that a camera or other software has written into a picture: the location, the time, the
+device, and its owner.
 
-Pictures that everybody may see are kept without this data. Pictures in people's ratings and messages are reduced to
+Pictures that everybody may see are stored without this data. Pictures in people's ratings and messages are reduced to
 their pixels.
 
-This decodes untrusted files, so it runs in a process of its own (`apart`).
+This decodes untrusted files, so it runs in a sandboxed subprocess (`gateway.files.sandbox_runner`).
 """
 
 from __future__ import annotations
@@ -25,8 +26,8 @@ can still be read."""
 
 
 def without_camera_data(file: IO[bytes]) -> bytes | None:
-    """Return a JPEG or PNG without the data that a camera or a program has written into it. Return `None` if the
-    picture has no such data. The picture is still shown upright. Raise `OSError` if the picture is incomplete."""
+    """Return a JPEG or PNG without the metadata that a camera or other software has written into it. Return `None` if
+    the picture has no such data. The picture is still shown upright. Raise `OSError` if the picture is incomplete."""
     with Image.open(file, formats=["JPEG", "PNG"]) as picture:
         found = picture.getexif()
         kept = Image.Exif()

@@ -1,6 +1,6 @@
-"""Small pictures of files, by which people recognise them.
+"""Thumbnails of files, by which people recognise them.
 
-The file is untrusted, so this runs in a process of its own (`apart`).
+The file is untrusted, so this runs in a sandboxed subprocess.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from gateway.files.pdf.rendering import drawn
 from gateway.files.store import FileStore, store_answers
 
 SIDE: Final = 320
-"""The length of a small picture's longer side in pixels. This is twice the length on the page, since phones have
+"""The length of a thumbnail's longer side in pixels. This is twice the length on the page, since phones have
 high-resolution screens."""
 SHOWN: Final = (*(MEDIA_TYPES[kind] for kind in PICTURES), MEDIA_TYPES[PDF])
 _QUALITY: Final = 75
@@ -36,7 +36,7 @@ def reduced(file: IO[bytes], side: int) -> bytes:
 
 
 async def thumbnail(store: FileStore, file: dict[str, Any]) -> bytes | None:
-    """Return the small picture of a file, or of its first page. `file` is the answer of `cases.get_attachment`.
+    """Return the thumbnail of a file, or of its first page. `file` is the response of `cases.get_attachment`.
 
     Raise `FileRefused`.
     """

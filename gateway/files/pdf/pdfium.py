@@ -1,6 +1,6 @@
 """Opens untrusted PDFs with PDFium, and gives it the fonts of our own documents.
 
-Only the separate process of `apart` may import this module, since it loads the library.
+Only the sandboxed subprocess (`gateway.files.sandbox_runner`) may import this module, since it loads the library.
 """
 
 from __future__ import annotations

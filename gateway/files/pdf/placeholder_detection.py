@@ -1,7 +1,7 @@
-"""Finds PDFs whose pages are only a cover: "please wait", or "open this portfolio in Acrobat". Only Adobe Reader shows
-their content, and officers would see nothing else.
+"""Detects PDFs whose pages are only a placeholder: "please wait", or "open this portfolio in Acrobat". Only Adobe
+Reader shows their content, and officers would see nothing else.
 
-The file is untrusted, so this runs in a process of its own (`apart`). Section numbers are those of ISO 32000-2.
+The file is untrusted, so this runs in a sandboxed subprocess. Section numbers are those of ISO 32000-2.
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ _COLLECTION: Final = re.compile(rb"/Collection\b")
 _HIDDEN: Final = re.compile(rb"/View\s*/H\b")
 _PAYLOAD: Final = re.compile(rb"/AFRelationship\s*/EncryptedPayload\b")
 _DATA: Final = (".xml", ".json", ".csv", ".txt", ".p7s", ".sig", ".xsl", ".xslt", ".xsd")
-"""The endings of files that are for programs. An electronic invoice has its own data beside the page."""
+"""The extensions of files that are machine-readable. An electronic invoice has its own data beside the page."""
 
 
 def require_content(file: IO[bytes]) -> None:
-    """Raise `FileRefused` with one of `FAULTS` if the pages of a PDF are only a cover."""
-    # only the separate process loads this library
+    """Raise `FileRefused` with one of `FAULTS` if the pages of a PDF are only a placeholder."""
+    # only the subprocess loads this library
     from pypdfium2 import raw
 
     from gateway.files.pdf.pdfium import opened

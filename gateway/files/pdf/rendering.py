@@ -1,6 +1,6 @@
-"""Draws the pages of a PDF.
+"""Renders the pages of a PDF as images.
 
-The file is untrusted, so this runs in a process of its own (`apart`). The module loads no more than it needs.
+The file is untrusted, so this runs in a sandboxed subprocess. The module loads no more than it needs.
 """
 
 from __future__ import annotations
@@ -81,7 +81,7 @@ def _cut(page: Any, part: int, count: int) -> float:
 
 
 def _opened(file: IO[bytes]) -> Any:
-    # only the separate process loads this library
+    # only the subprocess loads this library
     from gateway.files.pdf.pdfium import opened
 
     return opened(file)

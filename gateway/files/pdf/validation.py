@@ -1,5 +1,5 @@
-"""Checks whether a PDF begins like one, is complete, and opens without a password. Section numbers are those of ISO
-32000-2.
+"""PDF validation: checks whether a PDF begins like one, is complete, and opens without a password. Section numbers are
+those of ISO 32000-2.
 
 Only the newest trailer and the encryption dictionary are read. Both are plain text even if the rest of the file is
 compressed or encrypted (7.5.8.2, 7.6.2), so nothing has to be unpacked to find them.
@@ -59,9 +59,10 @@ def require_readable(file: IO[bytes]) -> None:
 
 
 def may_be_cover(file: IO[bytes]) -> bool:
-    """Return whether the pages of a PDF might be only a placeholder, so that `covers` has to check it. This is marked
-    in the PDF's catalogue, which may be compressed in an object stream (7.5.7). So every PDF with such a stream counts,
-    too. Scanners and phones write no object streams."""
+    """Return whether the pages of a PDF might be only a placeholder, so that
+    `gateway.files.pdf.validation.placeholder_detection` has to check it. This is marked in the PDF's catalogue, which
+    may be compressed in an object stream (7.5.7). So every PDF with such a stream counts, too. Scanners and phones
+    write no object streams."""
     return next(_places(file, _HIDES), None) is not None
 
 

@@ -1,5 +1,5 @@
-"""The kinds of cells in a workbook. They have their own module, so that the gateway need not load the code that writes
-workbooks."""
+"""The kinds of cells in an Excel workbook. They have their own module, so that the gateway need not load the code that
+writes workbooks."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Makes Excel workbooks (.xlsx).
 
-This needs much more of a processor than a page: 50,000 rows take five to ten seconds. So a process of its own does it
+This needs much more of a processor than a page: 50,000 rows take five to ten seconds. So a subprocess does it
 (`writer_process.py`), and nobody else waits.
 """
 
@@ -129,7 +129,7 @@ async def _send(stdin: asyncio.StreamWriter, line: Line) -> None:
 
 
 def _sent(cell: Cell) -> Any:
-    """Return a cell as `workbook_process.write` takes it. For a workbook, a day is a number."""
+    """Return a cell as `writer_process.write` takes it. For a workbook, a day is a number."""
     if isinstance(cell, datetime):
         seconds = (datetime.combine(date.min, cell.time()) - datetime.combine(date.min, time())).total_seconds()
         return [TIME, cell.toordinal() - _BEFORE_THE_FIRST_DAY + round(seconds) / _SECONDS]

@@ -1,4 +1,4 @@
-"""Writes an Excel workbook in a process of its own, which `gateway/files/xlsx/workbooks.py` starts.
+"""Writes an Excel workbook in a subprocess, which `gateway.files.xlsx.workbooks` starts.
 
 The standard input has JSON lines. An object begins a sheet: it has its `name`, which may be empty, and its `headings`.
 Each of the other lines is a list of rows. The workbook goes to the standard output.

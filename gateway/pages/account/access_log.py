@@ -1,4 +1,4 @@
-"""The access log in plain words: who has read a person's data, which data, and why."""
+"""The access log (audit log) as a person reads it: who has read their data, which data, and why."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One's own account: its level of assurance, the data that the platform knows about the person, and closing it."""
+"""Managing one's own account: its level of assurance, the export of one's personal data, and closing the account."""
 
 from __future__ import annotations
 
@@ -75,8 +75,8 @@ async def check_registry(page: ThisPage, level: Level = None, next: Next = None,
 
 
 def _onward(address: str | None) -> str:
-    """Return the address to which the person continues after their identity was checked. If an OAuth client had asked
-    for a higher level, this is the client's request.
+    """Return the URL to which the person continues after their identity was checked. If an OAuth client had asked for a
+    higher level, this is the client's request.
 
     Otherwise it is a page of ours, which is opened through a sign-in. The sign-in asks for nothing, but gives the
     session the new level.
@@ -97,7 +97,7 @@ async def _assurance(
     *,
     is_new: bool = False,
 ) -> Response:
-    """Answer with the page about the person's level of identity assurance. `said` is what they have typed on it, and
+    """Respond with the page about the person's level of identity assurance. `said` is what they have typed on it, and
     `faults` what is wrong with that, by the names of the fields. `is_new` says that it is the last step of a
     registration, which the person can also do later."""
     known = await page.call_as_oneself(identity.get_assurance)
@@ -147,12 +147,12 @@ async def show_closing(page: ThisPage) -> Response:
 
 
 async def _closing(page: Page, fault: str = "") -> Response:
-    """Answer with the page for closing an account. It lists all applications and messages that are not finished, and
+    """Respond with the page for closing an account. It lists all applications and messages that are not finished, and
     says what happens to them, because nobody can continue them after the account was closed."""
     try:
         own = await page.call_as_oneself(cases.list_by_state)
     except ServiceUnavailable:
-        # people can close their account even if a service is away
+        # people can close their account even if a service is down
         return await _closing_page(page, fault, None)
     waiting = todo_links.with_addresses(own["waiting"], "")
     numbers = {each.get("number") for each in waiting}
@@ -198,7 +198,7 @@ async def close_account(page: ThisPage) -> Response:
         return await _closing(page, page.say("close.wrong-password"))
     except (SignInTooOld, SessionEnded):
         raise FreshSignInNeeded("/account/close") from None
-    # if `cases` is away, the drafts remain until they expire, but nobody can open them
+    # if `cases` is down, the drafts remain until they expire, but nobody can open them
     with suppress(ServiceUnavailable):
         await page.call_as_oneself(cases.discard_own_drafts)
     await page.request.app.state.web_sessions.end(page.signed_in.secret)

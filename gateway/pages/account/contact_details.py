@@ -1,7 +1,8 @@
-"""Changes the phone number or email address of an account. The person enters a code that is sent to the new one.
+"""Changes the phone number or email address of an account. The person enters a one-time code (OTP) that is sent to the
+new one.
 
-`next` is the page to which they go then, for example if they were asked for the number while they signed in to a
-program.
+`next` is the page to which they go then, for example if they were asked for the number while they signed in to an OAuth
+client.
 """
 
 from __future__ import annotations
@@ -87,7 +88,7 @@ async def finish(page: ThisPage, way: str, next: Next = None) -> Response:  # no
 
 @router.get("/{way}/code")
 async def return_to_address(way: str, next: Next = None) -> Response:  # noqa: A002
-    """Redirect to the form. This address is only meant for posts. Browsers also open it with GET if somebody reloads
-    the page that answered a post."""
+    """Redirect to the form. This URL is only meant for POST requests. Browsers also open it with GET if somebody
+    reloads the response to a POST."""
     _require_known(way)
     return RedirectResponse(_here(way, next), 303)

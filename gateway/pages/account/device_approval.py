@@ -1,5 +1,5 @@
-"""The page on a citizen's phone on which they allow a kiosk to act for them (RFC 8628, section 3.3). The pages of the
-kiosk itself are in `kiosk`."""
+"""The OAuth device flow: the page on a citizen's phone on which they allow a kiosk to act for them (RFC 8628, section
+3.3). The pages of the kiosk itself are in `kiosk`."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ async def show_device(page: ThisPage, user_code: Code = "") -> Response:
 
 @router.post("")
 async def answer_device(page: ThisPage) -> Response:
-    """Take what was posted on this page: the code that the kiosk shows, or the decision whether the kiosk may act for
+    """Handle what was posted on this page: the code that the kiosk shows, or the decision whether the kiosk may act for
     the citizen."""
     posted = await page.form()
     decision = text_in(posted, "decision")

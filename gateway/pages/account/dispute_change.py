@@ -1,5 +1,5 @@
-"""People report that a change of their account "was not me", with the code in a notice or from the inbox. Opening the
-page changes nothing; only its button does."""
+"""Disputing a change: people report that a change of their account "was not me", with the code in a notice or from the
+inbox. Opening the page changes nothing; only its button does."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def _entry(page: Page, status: int = 200, fault: str = "") -> Response:
 
 @router.post("/not-me")
 async def take_code(page: ThisPage) -> Response:
-    """Take the code from a text message, which somebody has typed to report a change of their account."""
+    """Accept the code from a text message, which somebody has typed to report a change of their account."""
     return await _confirmation(page, text_in(await page.form(), "code")[:MAX_CODE])
 
 
@@ -56,8 +56,8 @@ async def refuse(page: ThisPage) -> Response:
 
 @router.get("/not-me/confirm")
 async def return_to_entry() -> Response:
-    """Redirect to the page on which the code is entered. This address is only meant for posts. Browsers also open it
-    with GET if somebody reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the page on which the code is entered. This URL is only meant for POST requests. Browsers also open
+    it with GET if somebody reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse("/not-me", 303)
 
 

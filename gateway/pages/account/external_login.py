@@ -1,8 +1,8 @@
-"""Signing in with an upstream, which is an external identity provider. The browser goes there and comes back. Then the
-person is signed in, or has to answer a question first.
+"""External login: signing in with an upstream, which is an external identity provider. The browser goes there and comes
+back. Then the person is signed in, or has to answer a question first.
 
 The buttons are links and no forms: Chromium checks `form-action` also for the redirects that follow a post, and we do
-not know all addresses at the upstream.
+not know all URLs at the upstream.
 """
 
 from __future__ import annotations
@@ -71,7 +71,7 @@ async def leave_as_another(page: ThisPage, name: Name, next: Next = None) -> Res
 
 
 async def _leave(page: Page, begun: dict[str, Any], name: str) -> Response:
-    """Send the browser to the upstream. `begun` is the state of the sign-in, which a cookie keeps until the browser
+    """Send the browser to the upstream. `begun` is the state of the sign-in, which a cookie stores until the browser
     comes back."""
     how = (page.say.language, begun["fresh"] or "is_another" in begun, begun["look"], "is_asked" in begun)
     agent = page.request.headers.get("user-agent", "")
@@ -95,7 +95,7 @@ def _send_there(page: Page, begun: dict[str, Any], name: str, told: dict[str, An
 
 
 def _show_entrance(page: Page, name: str, told: dict[str, Any], other_way: Response) -> Response:
-    """Answer with the page that gets a ticket from the upstream's own app. No other page loads third-party scripts."""
+    """Respond with the page that gets a ticket from the upstream's own app. No other page loads third-party scripts."""
     response = page.render(
         "account/external_login_entrance.html",
         headers={"Content-Security-Policy": policy_with_script(told["script"])},
@@ -109,7 +109,7 @@ def _show_entrance(page: Page, name: str, told: dict[str, Any], other_way: Respo
 
 
 def _back_to_sign_in(page: Page, target: str, name: str, outcome: str) -> Response:
-    """Lead back to the sign-in page, which says what has happened and offers all other ways."""
+    """Redirect back to the sign-in page, which says what has happened and offers all other sign-in methods."""
     response: Response = RedirectResponse(target, 303)
     if not target.startswith(AUTHORIZATION):
         # this browser was not sent there by a sign-in page. Without a client's request, the page offers no upstream
@@ -194,8 +194,8 @@ async def _sign_in(page: Page, name: str, begun: dict[str, Any], told: dict[str,
 
 
 async def _go_on(page: Page, target: str, name: str, session: dict[str, Any]) -> Response:
-    """Lead the browser to what follows from an answer of `identity`: a question, a second factor, or the page for which
-    the person signs in."""
+    """Lead the browser to what follows from a response of `identity`: a question, a second factor, or the page for
+    which the person signs in."""
     if "refused" in session:
         return _back_to_sign_in(page, target, name, session["refused"])
     if "arrival" in session:
@@ -237,7 +237,7 @@ async def show_arrived(page: ThisPage, next: Next = None, again: bool = False) -
 
 
 def _own_account(arrived: dict[str, Any]) -> str:
-    """Return the address at which the person signs in to the account that they have, and then connects the upstream."""
+    """Return the URL at which the person signs in to the account that they have, and then connects the upstream."""
     connect = f"{CONNECT}?login={arrived['upstream']}" if "upstream" in arrived else CONNECT
     return f"/login/start?fresh=true&next={quote(connect, safe='')}"
 
@@ -300,7 +300,7 @@ async def show_connecting(page: ThisPage) -> Response:
 
 
 async def _connecting(page: Page, fault: str = "") -> Response:
-    """Answer with the page that asks whether the person wants to connect the upstream with their account, so that they
+    """Respond with the page that asks whether the person wants to connect the upstream with their account, so that they
     can sign in with it."""
     visitor = page.signed_in
     try:

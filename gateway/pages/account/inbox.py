@@ -1,4 +1,4 @@
-"""The inbox: one thread for each matter, with the newest message first."""
+"""The inbox: messages grouped into one thread for each case or other subject, with the newest message first."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Acting for a parent. Somebody who wants to help enters the parent's phone number, and the parent agrees with one
-press."""
+"""Requests for a mandate to act for a parent. Somebody who wants to help enters the parent's phone number, and the
+parent agrees with one press."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ router = APIRouter()
 ASK: Final = "/account/mandates/ask"
 ASKED: Final = "/account/mandates/asked"
 AGREE: Final = "/agree"
-"""The address of the page on which a parent agrees. It is in the text message, and people also type it themselves."""
+"""The path of the page on which a parent agrees. It is in the text message, and people also type it themselves."""
 
 ALL: Final = "all"
 """The value of the choice "all matters". A clerk has to confirm such a request."""
@@ -40,7 +40,7 @@ async def show_form(page: ThisPage, item: Annotated[str, Query(max_length=64)] =
 
 @router.post(ASK)
 async def ask(page: ThisPage) -> Response:
-    """Send a request to act for a parent, whose phone number was typed. The answer is the same whether the number has
+    """Send a request to act for a parent, whose phone number was typed. The response is the same whether the number has
     an account or not."""
     posted = await page.form()
     filled = {"phone": text_in(posted, "phone")[:_LONGEST_PHONE], "item": text_in(posted, "item")}
@@ -79,8 +79,7 @@ async def show_asked(page: ThisPage, request: str) -> Response:
 
 @router.get(ASKED + "/{request:code}/now")
 async def look_again(page: WaitingPage, request: str) -> Response:
-    """Return the part of the page that shows whether the parent has agreed. While the page is open, it requests this
-    again and again by itself."""
+    """Return the part of the page that shows whether the parent has agreed. While the page is open, it polls this."""
     return await _asked(page, request, "account/mandate_request_part.html")
 
 

@@ -44,7 +44,7 @@ async def show_mandates(page: ThisPage, told: Annotated[str, Query(max_length=20
 
 
 TOLD = ("granted", "over", "changed", "ended", "taken-back")
-"""The values of the parameter `told`. After a redirect, it says which message the page shows."""
+"""The values of the parameter `told`. After a redirect, it says which flash message the page shows."""
 
 
 @router.get("/new")

@@ -1,5 +1,5 @@
-"""How people want to be notified: about which topics, through which channels, in which language, when, and how
-often."""
+"""Notification preferences: how people want to be notified: about which topics, through which channels, in which
+language, when, and how often."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ ZONES = (
 """The time zones that the page offers. The API accepts all zones, and the page keeps one that was chosen there."""
 
 FIELDS = {"/quiet_hours/from": "quiet-from", "/quiet_hours/until": "quiet-until", "/time_zone": "time-zone"}
-"""The form's field for each fault, by the pointer of the fault. Any other fault is shown at the table of topics."""
+"""The form's field for each error, by the pointer of the error. Any other error is shown at the table of topics."""
 
 
 @router.get("")
@@ -91,7 +91,7 @@ def _texts(posted: FormData, name: str) -> list[str]:
 
 
 def _page(page: Page, preferences: dict[str, Any], faults: dict[str, str] | None = None) -> Response:
-    # during an upgrade, an older `notify` may answer, which only knows `locale` and `channels`
+    # during an upgrade, an older `notify` may respond, which only knows `locale` and `channels`
     topics = preferences.get("topics", {})
     used = {
         topic: [channel for channel in topics.get(topic, CHANNELS) if _is_on(channel, preferences["channels"])]

@@ -1,4 +1,4 @@
-"""The page with everything about one's own account. Each area has a module and pages of its own."""
+"""The overview page of one's own account. Each area has a module and pages of its own."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ GROUPS: Final = {
         ("/account/close", "close.title", "close.account"),
     ),
 }
-"""The areas of the page about one's own account, in their order, by the headings above them. Each area has an address,
-and the keys of its title and its description. To add an area, add a line."""
+"""The areas of the page about one's own account, in their order, by the headings above them. Each area has a path, and
+the keys of its title and its description. To add an area, add a line."""
 
 
 @router.get("")

@@ -22,7 +22,7 @@ router = APIRouter(prefix="/postal-address")
 
 PARTS = ("addressee", "country", "region", "street", "postal_code")
 LONGEST = {"addressee": 50, "street": 100, "region": 50, "postal_code": 12}
-"""The most characters that `identity` accepts for each part of a postal address."""
+"""The maximum length that `identity` accepts for each part of a postal address."""
 
 
 @router.get("")
@@ -58,8 +58,8 @@ async def remove_address(page: ThisPage) -> Response:
 
 @router.get("/remove")
 async def return_to_address(page: ThisPage) -> Response:
-    """Redirect to the form. This address is only meant for posts. Browsers also open it with GET if somebody reloads
-    the page that answered a post."""
+    """Redirect to the form. This URL is only meant for POST requests. Browsers also open it with GET if somebody
+    reloads the response to a POST."""
     return RedirectResponse(_here(page), 303)
 
 
@@ -68,8 +68,8 @@ def _here(page: Page) -> str:
 
 
 def _doubts(page: Page, said: dict[str, str]) -> dict[str, tuple[str, str]]:
-    """Return warnings about the parts of a postal address that look wrong, as `gateway.pages.forms.plausibility` does
-    for forms."""
+    """Return plausibility warnings about the parts of a postal address that look wrong, as
+    `gateway.pages.forms.plausibility` does for forms."""
     # the addressee may also be a firm, so it need not be a person's name
     return {
         part: (page.say(f"doubt.{rule}"), mark_of(part, rule, said[part]))

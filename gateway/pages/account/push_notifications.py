@@ -1,4 +1,5 @@
-"""Notifications in this browser and in a linked chat. A page of their own lists them and switches them off.
+"""Web push notifications in this browser, and notifications in a linked chat. A page of their own lists them and
+switches them off.
 
 Only switching a browser on needs a script, since browsers have no other way to ask for permission. A chat is linked
 from WeChat (`gateway.pages.account.wechat_link`).

@@ -1,5 +1,5 @@
-"""Registration. People enter their addresses, then the codes that were sent there, and then the rest. `identity` keeps
-the state of a registration, and a cookie names it.
+"""Registration. People enter their phone number or email address, then the one-time codes (OTP) that were sent there,
+and then the rest. `identity` stores the state of a registration, and a cookie names it.
 
 Every step passes `next` on. So people who came from another page are back there at the end, and signed in.
 """
@@ -51,8 +51,8 @@ Fields = dict[str, tuple[str, str, int]]
 
 
 By = Annotated[str, Query(max_length=20)]
-"""The kinds of address to which codes were sent, as a parameter of a page's address. If there are two, a dash joins
-them: `phone-email`."""
+"""The kinds of address to which codes were sent, as a parameter of a page's URL. If there are two, a dash joins them:
+`phone-email`."""
 
 
 @router.get("")
@@ -187,7 +187,7 @@ async def finish(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     is_odd = form.asking_about(posted).has_faults
     try:
         if is_odd:
-            # tell the other faults at the same time
+            # report the other errors at the same time
             await page.rpc.call(identity.check_registration, secret, said)
             return _details_page(page, next, form.asking_about(posted), 422)
         username = await page.rpc.call(identity.register_person, secret, said)
@@ -219,8 +219,8 @@ async def _sign_in(page: Page, username: str, password: str, address: str | None
 
 
 def _identity_page(onward: str) -> str:
-    """Return the address of the last step of a registration, in which people can check their identity. They are signed
-    in first, if necessary."""
+    """Return the URL of the last step of a registration, in which people can check their identity. They are signed in
+    first, if necessary."""
     return with_next("/login/start", f"{ASSURANCE}?{urlencode({'new': 1, 'next': onward})}")
 
 

@@ -1,6 +1,6 @@
-"""How people sign in, and how they change this: their password, second factors, and recovery codes.
+"""Security settings: how people sign in, and how they change this: their password, second factors, and recovery codes.
 
-Calls of `identity` use the browser's session at the provider and not the token of the web channel, since no token may
+RPCs to `identity` use the browser's session at the provider and not the token of the web channel, since no token may
 change anything here (`services.identity.auth_factors.reauthentication`).
 """
 
@@ -63,7 +63,7 @@ async def _security_page(page: Page, fault: str | None = None) -> Response:
 
 @well_known.get("/.well-known/change-password")
 async def go_to_password() -> Response:
-    """Redirect to the page for changing the password. Browsers and password managers know this address from a standard
+    """Redirect to the page for changing the password. Browsers and password managers know this URL from a standard
     (W3C, A Well-Known URL for Changing Passwords)."""
     return RedirectResponse(f"{HERE}/password", 303)
 
@@ -74,7 +74,7 @@ async def show_password(page: ThisPage) -> Response:
 
 
 async def _password_page(page: Page, faults: dict[str, str] | None = None, status: int = 200) -> Response:
-    """Answer with the page for a new password. People who sign in with an external login may have no old password."""
+    """Respond with the page for a new password. People who sign in with an external login may have no old password."""
     security = await Owner(page, f"{HERE}/password").call(identity.get_security)
     has_password = security.get("has_password", True)
     if not has_password and not security.get("is_fresh", True):
@@ -193,7 +193,7 @@ async def renew_recovery_codes(page: ThisPage) -> Response:
 
 
 def _codes_page(page: Page, codes: list[str]) -> Response:
-    """Answer with the page of new recovery codes. This is the only time that they are shown."""
+    """Respond with the page of new recovery codes. This is the only time that they are shown."""
     return page.render("shared/recovery_codes.html", codes=codes, onward=f"{HERE}?done=1") if codes else _done()
 
 

@@ -1,4 +1,5 @@
-"""Where a person is signed in, and which apps have access to their data. They can end each of these."""
+"""Active sessions: where a person is signed in, and which apps have access to their data. They can end each of
+these."""
 
 from __future__ import annotations
 
@@ -36,8 +37,8 @@ async def go_to_sessions() -> Response:
 
 @router.post("/end")
 async def end(page: ThisPage) -> Response:
-    """End a session, or an app's access to the person's data. The first post only shows a question, and the second one
-    does it. What to end is never in an address."""
+    """End a session, or an app's access to the person's data. The first post only shows a confirmation page, and the
+    second one does it. What to end is never in a URL."""
     posted = await page.form()
     what, name = text_in(posted, "what"), text_in(posted, "id")[:MAX_NAME]
     if text_in(posted, "sure") != "yes":

@@ -1,8 +1,8 @@
-"""Unsubscribing from emails with a link in the email (RFC 8058). No sign-in is needed: the token in the address says
-whose emails they are.
+"""One-click unsubscribing from emails with a link in the email (RFC 8058). No sign-in is needed: the token in the URL
+says whose emails they are.
 
-Mail programs post to the address, without cookies and without showing a page. People open it and press a button.
-Programs that check links for harm also open it, so opening it changes nothing.
+Mail clients post to the URL, without cookies and without showing a page. People open it and press a button. Link
+scanners also open it, so opening it changes nothing.
 """
 
 from __future__ import annotations
@@ -26,6 +26,6 @@ async def ask(page: ThisPage, token: str) -> Response:
 
 @router.post("/{token}")
 async def unsubscribe(page: ThisPage, token: str) -> Response:
-    # section 3.2: the answer must not be a redirect
+    # section 3.2: the response must not be a redirect
     found = await page.rpc.call(notify.unsubscribe, token[:MAX_TOKEN])
     return page.render("account/unsubscribe.html", topic=found["topic"], is_done=True)

@@ -1,4 +1,5 @@
-"""The pages of auditors: whether the access log is complete, changes of staff, and citizens' reports about accesses."""
+"""The auditors' pages for the audit log: whether the access log is complete, changes of staff, and citizens' reports
+about accesses."""
 
 from __future__ import annotations
 
@@ -39,7 +40,7 @@ async def show_overview(page: ThisPage) -> Response:
 
 async def _count_bursts(page: Page) -> int:
     """Return how many bursts wait for the auditor. A burst is many ratings that have arrived at once. Return 0 if
-    `rating` does not answer, so that the rest of the overview is still shown."""
+    `rating` does not respond, so that the rest of the overview is still shown."""
     with suppress(ServiceUnavailable, InternalError):
         return int(await page.call_as_oneself(rating.count_bursts))
     return 0

@@ -1,4 +1,4 @@
-"""The page on which operators see messages that could not be sent, and send them again."""
+"""The page on which operators see failed deliveries of messages, and retry them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ router = APIRouter(prefix="/operator/messages")
 @router.get("")
 async def list_given_up(page: ThisPage) -> Response:
     found = await page.call(notify.list_given_up)
-    # during an upgrade, an older `notify` may answer, without letters and refused texts
+    # during an upgrade, an older `notify` may respond, without letters and refused texts
     more = {name: found.get(name, ()) for name in ("letters", "texts")}
     return page.render(
         "admin/failed_deliveries.html", items=found["items"], done="done" in page.request.query_params, **more

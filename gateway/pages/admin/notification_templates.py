@@ -1,4 +1,4 @@
-"""The pages on which operators change the texts of messages, for each event, channel and language."""
+"""The pages on which operators change the notification templates, for each event, channel and language."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ async def _page(
     *,
     is_newer: bool = False,
 ) -> Response:
-    """Answer with the page for editing the text of a message. `is_newer` says that somebody else has saved a version
+    """Respond with the page for editing the text of a message. `is_newer` says that somebody else has saved a version
     since the `posted` form was opened."""
     known = await page.call(notify.get_text, event, channel)
     # during an upgrade, an older `notify` does not send them

@@ -1,7 +1,7 @@
-"""The pages on which operators manage staff. They do the same as `onehall user`, and need a recent sign-in
+"""The pages on which operators manage staff accounts. They do the same as `onehall user`, and need a recent sign-in
 (docs/operate/run/staff-accounts.md).
 
-Addresses contain the subject of an account and not its user name, since addresses are logged.
+URLs contain the subject of an account and not its user name, since URLs are logged.
 """
 
 from __future__ import annotations
@@ -76,8 +76,8 @@ async def _list_page(
 
 @router.post("/staff/find")
 async def find_member(page: ThisPage) -> Response:
-    """Find a member of staff by their user name, and redirect to their page. The user name is posted, since the address
-    of a page is logged."""
+    """Find a member of staff by their user name, and redirect to their page. The user name is posted, since the URL of
+    a page is logged."""
     try:
         username = text_in(await page.form(), "username")[:MAX_FIELD]
         subject = await Owner(page, STAFF).call(identity.find_staff_member, username)
@@ -134,8 +134,8 @@ async def revoke(page: ThisPage, subject: UUID) -> Response:
 
 @router.get("/staff/{subject:uuid}/{change}")
 async def ask_before_changing(page: ThisPage, subject: UUID, change: str) -> Response:
-    """Show a question before a change that ends all sessions of a member of staff. For any other change, redirect to
-    their page."""
+    """Show a confirmation page before a change that ends all sessions of a member of staff. For any other change,
+    redirect to their page."""
     here = f"{STAFF}/{subject}"
     if change not in SESSIONS_END:
         return RedirectResponse(here, 303)
@@ -189,8 +189,8 @@ async def _member_page(page: Page, subject: UUID, faults: dict[str, str] | None 
 
 
 def _faults(page: Page, invalid: InvalidInput, form: str = "") -> dict[str, str]:
-    """Return what is wrong with a form, in words, by the ids of its fields. The page has several forms, so each id
-    begins with the name of its form."""
+    """Return the error messages of a form, by the ids of its fields. The page has several forms, so each id begins with
+    the name of its form."""
     prefix = f"{form}-" if form else ""
     faults: dict[str, str] = {}
     for fault in invalid.faults:
@@ -213,7 +213,7 @@ def _field(posted: FormData, name: str) -> str:
 
 
 def _in_words(fault: Fault, page: Page) -> Fault:
-    """Return a fault with the names of roles in place of their codes."""
+    """Return an error with the names of roles in place of their codes."""
     if fault["rule"] != "needsRole" or not isinstance(fault["value"], list):
         return fault
     return Fault(

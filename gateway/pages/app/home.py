@@ -1,5 +1,6 @@
-"""The app: the hall's pages for a phone, which people install from their browser. This module has its home page, its
-page about the person, and its sign-in and sign-out. `app_files` has what a browser needs to install it."""
+"""The progressive web app (PWA): the hall's pages for a phone, which people install from their browser. This module has
+its home page, its page about the person, and its sign-in and sign-out. `manifest_and_service_worker` has what a browser
+needs to install it."""
 
 from __future__ import annotations
 
@@ -31,7 +32,7 @@ Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
 
 @router.get("")
 async def go_to_start() -> Response:
-    """Redirect people who type the address without the last slash: all pages of the app are below it
+    """Redirect people who type the URL without the last slash: all pages of the app are below it
     (`gateway.auth.channels`)."""
     return RedirectResponse(APP_ENTRANCE.home, 303)
 

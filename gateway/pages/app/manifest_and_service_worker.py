@@ -1,4 +1,4 @@
-"""The files that a browser needs to install the app: its manifest and its service worker."""
+"""The files that a browser needs to install the progressive web app (PWA): its manifest and its service worker."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _SCRIPTS = ("print.js", "older-browsers.js", "keyboard.js", "conditions.js", "le
 @router.get("/manifest/{language}")
 async def show_manifest(language: str) -> Response:
     """Return the app's manifest in one language. A manifest can only have one language, so each has a manifest of its
-    own, and its address names the language. Browsers request it without cookies."""
+    own, and its URL names the language. Browsers request it without cookies."""
     if language not in CATALOGUES:
         raise HTTPException(404)
     return JSONResponse(
@@ -60,7 +60,7 @@ def manifest(say: Catalogue) -> dict[str, object]:
 
 @router.get("/worker.js")
 async def show_worker() -> Response:
-    """Return the script of the app's service worker. It contains a hash of the files that the worker keeps, so it
+    """Return the script of the app's service worker. It contains a hash of the files that the worker caches, so it
     changes with each of them, and browsers install it again."""
     return Response(_worker(), media_type="text/javascript", headers={"Cache-Control": "no-cache"})
 
@@ -69,7 +69,7 @@ async def show_worker() -> Response:
 def _worker() -> str:
     scripts = sorted(each for each in (STATIC / "app").glob("*.js") if each != WORKER)
     names = (*_SCRIPTS, *(script.relative_to(STATIC).as_posix() for script in scripts))
-    # a file that has changed has another address
+    # a file that has changed has another URL
     files = [STYLE_SHEET_ADDRESS, style("certificates"), "/static/favicon.svg", *map(kept, names)]
     version = hashlib.sha256("".join(files).encode()).hexdigest()[:12]
     known = {"version": version, "files": files, "offline": OFFLINE}

@@ -1,4 +1,4 @@
-"""Pages that the app can show without a network. Its worker keeps them, so they are the same for everybody.
+"""Offline pages of the app. Its service worker caches them, so they are the same for everybody.
 
 They have no data of the visitor, even if the browser sends its cookies. What is typed there stays on the device,
 separately for each account. Later it is sent like any draft (`gateway/static/app/sending.js`).
@@ -51,8 +51,8 @@ def _without_known(item: dict[str, Any]) -> dict[str, Any]:
 
 @router.get("/who")
 async def show_who(page: ThisPage) -> Response:
-    """Return two texts for the app's scripts: an id of the account, and an encrypted text that names the person. The
-    app must send this text with everything that was typed for this account."""
+    """Return two strings for the app's scripts: an id of the account, and an encrypted token that names the person. The
+    app must send this token with everything that was typed for this account."""
     visitor = page.signed_in
     opener = page.request.app.state.opener_seal.close({"of": opener_of(visitor.actor)})
     return JSONResponse({"account": visitor.account, "opener": opener})

@@ -1,4 +1,4 @@
-"""Removes everything that a browser has of a person who signs out."""
+"""Ends the sessions of a person who signs out, and clears their cookies from the browser."""
 
 from __future__ import annotations
 

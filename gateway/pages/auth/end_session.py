@@ -28,7 +28,7 @@ async def ask_to_sign_out(page: ThisPage) -> Response:
 
 
 async def sign_out_by_post(page: ThisPage) -> Response:
-    """Sign the person out, or ask them first. Both clients and our own confirmation page post to this address."""
+    """Sign the person out, or ask them first. Both clients and our own confirmation page post to this URL."""
     form = await page.form()
     parameters = _parameters(form)
     if is_from_another_site(page.request, page.request.app.state.settings.base_url):
@@ -47,10 +47,10 @@ def _parameters(form: FormData) -> list[tuple[str, str]]:
 
 
 async def _post_again(page: Page, parameters: list[tuple[str, str]]) -> Response:
-    """Answer a post from another site with a page of ours that posts the same data again. The browser only sends its
-    cookies with this second post.
+    """Respond to a post from another site with a page of ours that posts the same data again. The browser only sends
+    its cookies with this second post.
 
-    The parameters are not put into an address, because the ID token among them has personal data.
+    The parameters are not put into a URL, because the ID token among them has personal data.
     """
     answer = await _ask(page, urlencode(parameters), None, None)
     if answer["page"] == "error":

@@ -1,5 +1,5 @@
-"""Signs people in at the gateway's own channels. Each channel is a client of our own OAuth provider, with a code and
-PKCE."""
+"""The OAuth client side of the sign-in at the gateway's own channels. Each channel is a client of our own OAuth
+provider, and uses the authorization code flow with PKCE."""
 
 from __future__ import annotations
 
@@ -99,8 +99,8 @@ def begin(
 
 
 def _short(target: str) -> str:
-    """Return the address to which a sign-in leads, without its query if the address is too long. It becomes part of
-    other addresses, and proxies limit their length."""
+    """Return the URL to which a sign-in leads, without its query if the URL is too long. It becomes part of other URLs,
+    and proxies limit their length."""
     return target if len(target) <= MOST_TARGET else local_path(target.partition("?")[0])
 
 
@@ -111,11 +111,11 @@ def _redirect_uri(request: Request, entrance: Entrance) -> str:
 async def finish(page: Page, entrance: Entrance, *, code: str, state: str, error: str, iss: str) -> Response:
     state_of = page.request.app.state
     begun = state_of.seal.open(state) or {}
-    # RFC 9207, section 2.4: an answer that names another issuer, or none, does not belong to our request
+    # RFC 9207, section 2.4: a response that names another issuer, or none, does not belong to our request
     is_ours = begun.get("client") == entrance.client and iss == state_of.settings.base_url
     if error or not code or not is_ours:
         return page.render("auth/sign_in_failed.html", status=400)
-    # with the answer for another browser, this one would be signed in to somebody else's account
+    # login CSRF: with the response for another browser, this one would be signed in to somebody else's account
     here = page.cookies.read(page.request, SIGN_IN) or ""
     is_here = secrets.compare_digest(begun["browser"].encode(), here.encode())
     if not is_here and not begun["is_again"]:

@@ -1,5 +1,5 @@
-"""The endpoints of the OAuth provider. `identity` answers them: this module passes requests on as plain data, and turns
-the answers into responses or pages."""
+"""The endpoints of the OAuth and OpenID Connect provider. `identity` implements them: this module forwards requests as
+plain data, and turns the results into responses or pages."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ router.add_api_route(end_session.PATH, end_session.ask_to_sign_out, methods=["GE
 router.add_api_route(end_session.PATH, end_session.sign_out_by_post, methods=["POST"])
 
 FRESH_SECONDS = 1.0
-"""How long the gateway keeps an answer that is the same for everybody, such as the provider's public keys. `identity`
-keeps the keys that it has read for the same time."""
+"""How long the gateway caches a response that is the same for everybody, such as the provider's public keys. `identity`
+caches the keys that it has read for the same time."""
 
 FORWARDED = ("authorization", "content-type", "accept", "dpop")
 NOT_FORWARDED_BACK = ("content-length", "connection", "transfer-encoding")
@@ -38,7 +38,7 @@ DECISIONS = ("allow", "deny", "skip")
 
 
 def external_url(request: Request) -> str:
-    """Return the public address of the request, with the query exactly as it was sent."""
+    """Return the public URL of the request, with the query exactly as it was sent."""
     query = request.scope["query_string"].decode("latin-1")
     base = request.app.state.settings.base_url + request.url.path
     return f"{base}?{query}" if query else base
@@ -79,8 +79,8 @@ async def answer_jwks(request: Request) -> Response:
 
 
 async def _published(request: Request, endpoint: str) -> Response:
-    """Return an answer of `identity` that is the same for everybody. Others may keep it for five minutes
-    (`Cache-Control`), but the gateway keeps it for `FRESH_SECONDS` only."""
+    """Return a response of `identity` that is the same for everybody. Others may cache it for five minutes
+    (`Cache-Control`), but the gateway caches it for `FRESH_SECONDS` only."""
     url = request.app.state.settings.base_url + request.url.path
     answered = await request.app.state.published.get(
         endpoint, lambda: rpc_of(request).call(identity.answer_protocol, endpoint, "GET", url, {}, "")
@@ -135,7 +135,7 @@ async def authorize(page: ThisPage) -> Response:
 
 @router.post("/oauth/authorize")
 async def decide(page: ThisPage) -> Response:
-    """Take the person's decision from the consent page. The page posts it to the same address and query as the client's
+    """Take the person's decision from the consent page. The page posts it to the same path and query as the client's
     request."""
     form = await page.form()
     if "decision" not in form:
@@ -191,14 +191,14 @@ def leave_for_client(page: Page, outcome: dict[str, Any]) -> Response | None:
 
 
 def _ways(outcome: dict[str, Any], query: str) -> str:
-    """Return the address of the page that explains how to reach the level of identity assurance that the client needs.
-    The page then leads back to the client's request."""
+    """Return the URL of the page that explains how to reach the level of identity assurance that the client needs. The
+    page then leads back to the client's request."""
     back = quote(f"/oauth/authorize?{query}", safe="")
     return f"/account/assurance?level={outcome['level']}&next={back}"
 
 
 def _host(outcome: dict[str, Any]) -> str | None:
-    """Return the host of the client's redirect address, which the page shows. Return `None` if the address belongs to
-    an app."""
+    """Return the host of the client's redirect URI, which the page shows. Return `None` if the URI belongs to an
+    app."""
     address = urlsplit(outcome["redirect_uri"])
     return address.netloc if address.scheme in ("http", "https") else None

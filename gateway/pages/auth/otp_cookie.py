@@ -1,7 +1,8 @@
-"""Lets people enter any of the codes that they have asked for in this browser.
+"""The cookie that ties one-time codes (OTP) to a browser, so that people can enter any of the codes that they have
+requested in it.
 
-People go back and ask again, and a text message may be late. So a cookie names the browser for some minutes, and
-`identity` accepts each code that was sent because of it, until one of them is used (`services/identity/otp`).
+People go back and ask again, and a text message may be late. So a cookie identifies the browser for some minutes, and
+`identity` accepts each code that was sent for it, until one of them is used (`services/identity/otp`).
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ async def ask_for_code(
     page: Page, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs
 ) -> tuple[Result, str]:
     """Call a method of `identity` that sends a one-time code to somebody who is not signed in yet. Return its result,
-    and the id of this browser, which `keep_browser` needs."""
+    and the id of this browser, which `set_browser_cookie` needs."""
     browser = (page.cookies.read(page.request, _ASKING) or "")[:_MAX_ID] or secrets.token_urlsafe(16)
     request_context.browser.set(browser)
     return await page.rpc.call(method, *args, **kwargs), browser

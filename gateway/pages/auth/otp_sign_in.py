@@ -1,4 +1,5 @@
-"""Signing in with a code in a text message in place of the password. The user name is typed on the sign-in page."""
+"""Signing in with a one-time code (OTP) in a text message in place of the password. The user name is typed on the
+sign-in page."""
 
 from __future__ import annotations
 
@@ -62,8 +63,8 @@ async def prove(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
 
 @router.get("/check")
 async def return_to_code(next: Next = None) -> Response:  # noqa: A002
-    """Redirect to the form. This address is only meant for posts. Browsers also open it with GET if somebody reloads
-    the page that answered a post, or reads that page in another language."""
+    """Redirect to the form. This URL is only meant for POST requests. Browsers also open it with GET if somebody
+    reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(with_next("/login/code", next), 303)
 
 

@@ -1,5 +1,5 @@
-"""Signing in with a passkey. This is the only page that needs a script, since browsers have no other way to ask for a
-passkey."""
+"""Signing in with a passkey (WebAuthn). This is the only page that needs a script, since browsers have no other way to
+ask for a passkey."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def has_host_name(base_url: str) -> bool:
 
 def ceremony_response(page: Page, begun: dict[str, Any], cookie: str = CEREMONY) -> Response:
     """Return the options with which the page's script asks the browser for a passkey. A cookie that the script cannot
-    read has a secret, so that only this browser can send the answer."""
+    read has a secret, so that only this browser can send the response."""
     response = Response(begun["options"], media_type="application/json")
     page.cookies.set(response, cookie, begun["ceremony"], CEREMONY_SECONDS)
     return response

@@ -1,8 +1,8 @@
-"""Recovery of an account: people say who they are and prove as much as they can, wait if they can prove little, and set
-a new password.
+"""Password reset and account recovery: people say who they are and prove as much as they can, wait if they can prove
+little, and set a new password.
 
-`identity` keeps the state of a recovery, and a cookie names it. Nobody is told whether there is an account until they
-have entered a code that was sent to it.
+`identity` stores the state of a recovery, and a cookie names it. Against account enumeration, nobody learns whether
+there is an account until they have entered a code that was sent to it.
 """
 
 from __future__ import annotations
@@ -138,8 +138,8 @@ async def wait(page: ThisPage) -> Response:
 
 @router.get("/wait")
 async def return_from_wait() -> Response:
-    """Redirect to the waiting page. This address is only meant for posts. Browsers also open it with GET if somebody
-    reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the waiting page. This URL is only meant for POST requests. Browsers also open it with GET if
+    somebody reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse("/recover", 303)
 
 
@@ -160,8 +160,8 @@ def _password_page(
     faults: dict[str, str] | None = None,
     ended: Collection[str] | None = None,
 ) -> Response:
-    """Answer with the form for the new password. It also lists what else gives access to the account (`remains`),
-    and the person ticks what they do not know. `ended` is what they have ticked, if they have already sent the form."""
+    """Respond with the form for the new password. It also lists what else gives access to the account (`remains`), and
+    the person ticks what they do not know. `ended` is what they have ticked, if they have already sent the form."""
     remains = (known or {}).get("remains", [])
     if ended is None:
         ended = [each["id"] for each in remains if each.get("is_doubtful")]
@@ -185,8 +185,8 @@ def _link_page(page: Page, status: int = 200, fault: str = "") -> Response:
 
 @router.post("/link")
 async def take_code(page: ThisPage) -> Response:
-    """Take the code that somebody has typed in order to recover their account. They have it from a text message or from
-    a clerk."""
+    """Accept the code that somebody has typed in order to recover their account. They have it from a text message or
+    from a clerk."""
     return await _open_link(page, _code(await page.form()))
 
 
@@ -202,7 +202,7 @@ async def _open_link(page: Page, code: str) -> Response:
         return _link_page(page, 404, page.say("recover.no-link"))
     except TooManyAttempts as error:
         return _link_page(page, 429, _said(page, error))
-    # from here on, the code is a posted field of the form, and no longer in an address
+    # from here on, the code is a posted field of the form, and no longer in a URL
     return _password_page(page, "/recover/link/password", known, code)
 
 
@@ -241,7 +241,7 @@ async def _known_again(page: Page, proof: str, *, is_link: bool) -> dict[str, An
     try:
         return await page.rpc.call(identity.get_recovery_link if is_link else identity.get_recovery, proof)
     except (NotFound, TooManyAttempts):
-        # the recovery has just ended. The person is told so when they send the form again
+        # the recovery has just ended. The person learns this when they send the form again
         return None
 
 
@@ -258,7 +258,7 @@ async def show_done(page: ThisPage) -> Response:
 
 
 def _render(page: Page, template: str, status: int = 200, **values: Any) -> Response:
-    """Answer with a page of the recovery. It has a link to the sign-in, which then leads to the page that the person
+    """Respond with a page of the recovery. It has a link to the sign-in, which then leads to the page that the person
     originally wanted."""
     onward = page.request.query_params.get("next") or unquote(page.cookies.read(page.request, ONWARD) or "")
     response = page.render(template, status, sign_in=sign_in_address(onward), **values)

@@ -1,4 +1,4 @@
-"""The cookie by which the platform recognises a browser that accepts notifications, whoever signs in to it."""
+"""The cookie by which the platform recognises a browser that accepts web push notifications, whoever signs in to it."""
 
 from __future__ import annotations
 

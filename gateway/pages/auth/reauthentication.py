@@ -1,5 +1,5 @@
-"""Decides what the sign-in page offers to somebody who must prove again who they are in order to change their account.
-It leaves out the ways that cannot succeed for this account."""
+"""Reauthentication: decides what the sign-in page offers to somebody who must prove again who they are in order to
+change their account. It leaves out the sign-in methods that cannot succeed for this account."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _OWN_CHANGES = ("/account/", "/operator/")
 
 
 def page_behind(page: Page, request: str) -> str:
-    """Return the page of ours for which this authorization request demands a new sign-in, or an empty text."""
+    """Return the page of ours for which this authorization request demands a new sign-in, or an empty string."""
     parameters = parse_qs(request.partition("?")[2])
     if "login" not in parameters.get("prompt", ()):
         return ""

@@ -1,4 +1,5 @@
-"""Says what a program may do with somebody's account, for the pages on which people decide about it."""
+"""Describes OAuth scopes: what a client may do with somebody's account, for the pages on which people decide about
+it."""
 
 from __future__ import annotations
 
@@ -25,12 +26,12 @@ def told(app: dict[str, Any], *, is_ours: bool = False) -> dict[str, Any]:
     because of the person's work.
 
     `app` has its `scopes`, and the `roles` with which it can work. `may_let_act` says whether it can give permissions
-    to act for the person. For one of our own programs (`is_ours`), the scopes say enough.
+    to act for the person. For one of our own clients (`is_ours`), the scopes say enough.
     """
     scopes: Collection[str] = app["scopes"]
     own = [*_OF_CASES, "cases-permissions" if app.get("may_let_act", True) else "cases-people"]
     may = [code for scope in scopes for code in (scope, *(own if scope == CASES and not is_ours else ()))]
-    # a former release of `identity` tells neither
+    # a previous release of `identity` sends neither
     roles = app.get("roles") or ()
     at_work = ["role", *(_AT_WORK[role] for role in roles if CASES in scopes)] if roles else []
     return app | {"may": may, "at_work": list(dict.fromkeys(at_work))}

@@ -1,4 +1,4 @@
-"""Sets the cookies of a browser after a sign-in, for every way of signing in."""
+"""Sets the session cookies of a browser after a sign-in, for every sign-in method."""
 
 from __future__ import annotations
 

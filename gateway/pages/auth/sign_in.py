@@ -1,4 +1,5 @@
-"""Signing in and out. The web channel is a client of our own OAuth provider like any other, with a code and PKCE."""
+"""Signing in and out. The web channel is a client of our own OAuth provider like any other, and uses the authorization
+code flow with PKCE."""
 
 from __future__ import annotations
 
@@ -38,14 +39,14 @@ Level = Annotated[int | None, Query(ge=1, le=3)]
 
 
 def onward(address: str | None) -> str:
-    """Return the address to which the browser goes after a sign-in. This is the request of an OAuth client. If there is
+    """Return the URL to which the browser goes after a sign-in. This is the request of an OAuth client. If there is
     none, the person signs in to the web channel."""
     target = local_path(address)
     return target if target != "/" else "/login/start"
 
 
 def sign_in_address(address: str | None) -> str:
-    """Return the address of a sign-in that then leads to `address`."""
+    """Return the URL of a sign-in that then leads to `next_url`."""
     return with_next("/login", address) if local_path(address) != "/" else "/login/start"
 
 
@@ -65,7 +66,7 @@ async def show_login(
 ) -> Response:
     """Show the sign-in page. With `other`, the person wants to sign in to another account than the present one.
 
-    Answer the request of an OAuth client at once if the visitor is already signed in, so that they need not sign in
+    Respond to the request of an OAuth client at once if the visitor is already signed in, so that they need not sign in
     again. They may have signed in in another tab, or have pressed the browser's back button.
     """
     target, session = local_path(next), page.cookies.read(page.request, SESSION)
@@ -84,7 +85,7 @@ async def sign_in(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     username, password = str(posted.get("username", "")), str(posted.get("password", ""))
     target = local_path(next)
     response = RedirectResponse(onward(next), 303)
-    # identity binds the sign-in to this address of the client's request, and ends the browser's previous session
+    # identity binds the sign-in to this URL of the client's request, and ends the browser's previous session
     request, previous = response.headers["location"], page.cookies.read(page.request, SESSION)
     try:
         _require_possible(username, password)
@@ -156,18 +157,18 @@ def _sign_in_page(
 
 
 def _button(name: str, asked: dict[str, Any], target: str) -> str:
-    """Return the address of an upstream's button, which says how recent the sign-in there must be."""
+    """Return the URL of an upstream's button, which says how recent the sign-in there must be."""
     limit = f"?max_age={asked['max_age']}" if "max_age" in asked else "?fresh=true" if asked.get("needs_fresh") else ""
     return with_next(f"/login/with/{name}{limit}", target)
 
 
 def _add_phone(upstream: str | None, then: str) -> str | None:
-    """Return the address at which somebody signs in with this upstream and adds their first phone number."""
+    """Return the URL at which somebody signs in with this upstream and adds their first phone number."""
     return with_next(f"/login/with/{upstream}", with_next(ADD_PHONE, then)) if upstream else None
 
 
 def _told(page: Page, asked: dict[str, Any], outcome: str | None, name: str | None) -> str:
-    """Return the sentence that says why nobody was signed in with an upstream, or an empty text."""
+    """Return the sentence that says why nobody was signed in with an upstream, or an empty string."""
     labels = {each["name"]: page.say.pick(each["label"]) for each in asked.get("upstreams", ())}
     if outcome == "closed":
         # it has no button any more, so we do not know its name

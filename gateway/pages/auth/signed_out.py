@@ -34,8 +34,8 @@ def keep_upstream_session(page: Page, response: Response, name: str, session: st
 
 
 def by_way_of_upstream(page: Page, location: str | None, client: str | None, *, is_redirect: bool) -> Response | None:
-    """Answer a sign-out that an OAuth client has asked for, if the upstream must be told first. The browser returns to
-    the client after that. Return `None` if the person has not signed in with an upstream."""
+    """Respond to a sign-out that an OAuth client has asked for, if the upstream must be notified first. The browser
+    returns to the client after that. Return `None` if the person has not signed in with an upstream."""
     if not page.cookies.read(page.request, UPSTREAM_SESSION):
         return None
     response = RedirectResponse(HERE, 303)

@@ -1,4 +1,5 @@
-"""The second step of a sign-in: a code, a passkey, or setting up a second factor, which staff must have."""
+"""Two-factor authentication, the second step of a sign-in: a one-time code (OTP), a passkey, or setting up a second
+factor, which staff must have."""
 
 from __future__ import annotations
 

@@ -36,7 +36,7 @@ LOST = {
     "discard": ("sure.discard-bulletin", "sure.discard-bulletin-ends"),
 }
 """Actions after which the public can no longer read the text, or after which it no longer exists. Each has the keys of
-the question that the page asks first."""
+its confirmation page."""
 CHOSEN_KINDS = tuple(kind for kind in KINDS if kind != "change")
 
 
@@ -50,12 +50,12 @@ async def show_list(page: ThisPage, cursor: Annotated[str | None, Query(max_leng
 async def show_new(page: ThisPage) -> Response:
     # if a form is shown again with what was typed, it keeps the id of its draft
     begun = _EDITED.fullmatch(page.unsent.sent_to) if page.unsent else None
-    # the form contains the new bulletin's id, so that sending the form twice creates one bulletin
+    # idempotency: the form contains the new bulletin's id, so that sending the form twice creates one bulletin
     return await _empty_page(page, begun[1] if begun else str(uuid.uuid4()))
 
 
 async def _empty_page(page: Page, bulletin: str) -> Response:
-    # this call also checks the permission: nobody should fill in a form that they may not send
+    # this RPC also checks the permission: nobody should fill in a form that they may not send
     found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
     empty = form.empty()
     return _form_page(page, bulletin, 0, Both(empty), found["sites"], marks=marks_of(empty))
@@ -115,7 +115,7 @@ async def show_form(page: ThisPage, bulletin: UUID) -> Response:
     except NotFound:
         if page.unsent is None:
             raise
-        # the first attempt to save had a fault, so there is no draft yet
+        # the first attempt to save had an error, so there is no draft yet
         return await _empty_page(page, str(bulletin))
     if "save" not in shown["actions"]:
         return RedirectResponse(f"{HERE}/{bulletin}", 303)
@@ -144,8 +144,9 @@ async def save(page: ThisPage, bulletin: UUID) -> Response:
 
 
 async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], posted: FormData) -> Response:
-    """Save a bulletin that others have changed since its form was opened. If they have changed texts, do not save it,
-    but show what was typed beside what they have saved. If they have changed only files, save it."""
+    """Resolve an edit conflict: save a bulletin that others have changed since its form was opened. If they have
+    changed texts, do not save it, but show what was typed beside what they have saved. If they have changed only files,
+    save it."""
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     zone = page.request.app.state.zone
     now = form.typed_of(shown, zone)
@@ -177,7 +178,7 @@ async def act_on_post(page: ThisPage, bulletin: UUID, post: UUID) -> Response:
 async def draft_page(
     page: Page, bulletin: UUID, faults: dict[str, str] | None = None, status: int = 422, **typed: str
 ) -> Response:
-    """Answer with the page of a bulletin for its department. `faults` has the faults by the ids of their fields, and
+    """Respond with the page of a bulletin for its department. `faults` has the errors by the ids of their fields, and
     `typed` what was typed into the fields."""
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     values: dict[str, Any] = {
@@ -205,7 +206,7 @@ def _form_page(
     *,
     marks: str,
 ) -> Response:
-    """Answer with the form of a bulletin. `sites` are other sites where the bulletin can be posted. `marks` are
+    """Respond with the form of a bulletin. `sites` are other sites where the bulletin can be posted. `marks` are
     checksums of its fields as they are saved in this `revision`."""
     values: dict[str, Any] = {"bulletin": bulletin, "revision": revision, "typed": both.typed, "faults": faults or {}}
     status = 412 if both.changed else 422 if faults else 200

@@ -79,7 +79,7 @@ def fields_of(typed: dict[str, str], zone: ZoneInfo) -> dict[str, Any]:
 
 
 def faults_at(faults: list[Fault], fields: dict[str, Any], say: Catalogue) -> dict[str, str]:
-    """Return what is wrong with the bulletin, in words, by the ids of the form's fields."""
+    """Return the bulletin's validation error messages, by the ids of the form's fields."""
     at: dict[str, str] = {}
     for fault in faults:
         at.setdefault(_field_of(fault["pointer"], fields), sentence(fault, say))

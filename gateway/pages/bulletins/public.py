@@ -34,7 +34,7 @@ KINDS = ("policy", "procedure", "news", "notice", "change")
 
 @dataclass(frozen=True, slots=True)
 class Looked:
-    """The filters of the list of bulletins, as the query of the page's address has them."""
+    """The filters of the list of bulletins, from the page's query string."""
 
     q: str = ""
     kind: str = ""
@@ -83,8 +83,8 @@ async def show_list(
 
 @router.get("/bulletins.atom")
 async def show_feed(page: ThisPage, looked: LookedFor) -> Response:
-    """Answer with the Atom feed of bulletins. Feed readers ask every few minutes, and usually nothing is new. Then they
-    get 304 without a body (RFC 9110, section 13.1.2)."""
+    """Respond with the Atom feed of bulletins. Feed readers poll every few minutes, and usually nothing is new. Then
+    they get 304 without a body (RFC 9110, section 13.1.2)."""
     found = await page.rpc.call(notify.list_bulletins, limit=IN_FEED, **looked.wanted)
     base_url = page.request.app.state.settings.base_url
     entries = [with_addresses(each, f"{base_url}/bulletins") for each in found["items"]]
@@ -117,8 +117,8 @@ async def show_bulletin(
 
 @router.api_route("/bulletins/{bulletin:uuid}/files/{file:uuid}", methods=["GET", "HEAD"])
 async def show_file(request: Request, bulletin: UUID, file: UUID) -> Response:
-    """Answer with a file of a published bulletin. Browsers may keep it, but have to ask each time whether it is still
-    public. Pages of other sites may embed it."""
+    """Respond with a file of a published bulletin. Browsers may cache it, but have to revalidate each time that it is
+    still public. Pages of other sites may embed it."""
     found = await rpc_of(request).call(notify.get_bulletin_file, str(bulletin), str(file))
     if not found["media_type"].startswith(SHOWN):
         require_saving(request)

@@ -39,8 +39,8 @@ async def upload(page: ThisPage, bulletin: UUID) -> Response:
     faults: dict[str, str] = {}
     names, has_file = [], True
     while has_file:
-        # a browser sends an empty file if none was chosen. After a fault, read the rest: browsers only show the answer
-        # when they have sent everything
+        # a browser sends an empty file if none was chosen. After an error, read the rest: browsers only show the
+        # response when they have sent everything
         if form.file_name and not faults:
             names.append(form.file_name)
             faults = await _take(page, form, actor, str(bulletin), description)

@@ -1,4 +1,4 @@
-"""The actions of staff on the page of a case, each with its fields."""
+"""The forms for the actions of staff on the page of a case, each with its fields."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from gateway.web.page import text_in
 
 ACCEPTING: Final = ("accept", "accept_provisionally", "accept_and_approve")
 REASON: Final = "reason."
-"""The beginning of the names of fields that say why a document is asked for again. Its code follows."""
+"""The prefix of the names of fields that say why a document is asked for again. Its code follows."""
 
 ASKS_SEEN: Final = "_asks_seen"
 """The name of a hidden field in forms that show missing documents. If a form has this field, `cases` can ask whether
@@ -271,7 +271,7 @@ def note_asked(file: dict[str, Any]) -> str | None:
     """Return the note that staff have written to the applicant with their latest request for missing things."""
     asked = _last_asked(file)
     note: str | None = asked.get("note")
-    # a request that was taken over has the same words in its list
+    # a request that was imported has the same words in its list
     return None if any(each.get("text") == note for each in _things_in(asked)) else note
 
 

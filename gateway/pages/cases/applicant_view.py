@@ -63,7 +63,7 @@ def _can_rate(page: Page, file: dict[str, Any], common: dict[str, Any]) -> bool:
 
 
 def partner_of(page: Page, file: dict[str, Any]) -> str:
-    """Return the name of the partner that has filed the case, or an empty text if none has."""
+    """Return the name of the partner that has filed the case, or an empty string if none has."""
     filed = (entry.get("details") or {} for entry in file["history"] if entry["actor"] == PARTNER)
     return page.say.pick(next((details["partner"] for details in filed if "partner" in details), None))
 
@@ -94,7 +94,7 @@ def _who(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> dict[str, s
 
 
 def _confirmed_by(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> str:
-    """Return who has confirmed a step of the applicant in their place, or an empty text."""
+    """Return who has confirmed a step of the applicant in their place, or an empty string."""
     if entry["actor"] == CITIZEN or entry["details"]["step"] not in file.get("steps", {}).get("of_applicant", ()):
         return ""
     if entry["actor"] == PARTNER:
@@ -123,7 +123,7 @@ def _ahead(file: dict[str, Any], page: Page) -> list[str]:
 
 
 def _news_at(page: Page, case: dict[str, Any]) -> str:
-    """Return the address from which the page of a case learns that the case has changed, so that it can reload itself.
-    Return an empty text for a page that answered a form, since reloading it would send the form again."""
+    """Return the URL from which the page of a case learns that the case has changed, so that it can reload itself.
+    Return an empty string for the response to a post, since reloading it would send the form again."""
     is_live = page.place.name in live_updates.PLACES and page.request.method == "GET"
     return f"{page.place.base}/cases/{case['number']}/news" if is_live else ""

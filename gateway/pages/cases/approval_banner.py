@@ -1,4 +1,4 @@
-"""Good wishes at the top of a case's page after a recent approval."""
+"""The banner with good wishes at the top of a case's page after a recent approval."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ _MOMENTS: Final = (
     ("moving", {"moving"}, "house-with-garden"),
     ("other", set[str](), "party-popper"),
 )
-"""The kinds of good news. Each row has the name of its text (`good.<name>`), the themes that the service item must
-have, and the picture. The first row that fits is used."""
+"""The kinds of banners. Each row has the name of its text (`good.<name>`), the themes that the service item must have,
+and the picture. The first row that fits is used."""
 
 
 @dataclass(frozen=True, slots=True)

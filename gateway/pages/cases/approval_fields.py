@@ -28,7 +28,7 @@ _YES_OR_NO: Final = {"true": True, "false": False}
 
 
 def form_of(file: Mapping[str, Any], posted: FormData, say: Catalogue, faults: Iterable[Fault] = ()) -> FilledForm:
-    """Return the fields with what was typed, and with the faults that `cases` has found in it. The form may be empty.
+    """Return the fields with what was typed, and with the errors that `cases` has found in it. The form may be empty.
     In a reopened case it begins with what was granted before.
 
     All names begin with `granted.`, because the page has the fields of other actions, too.
@@ -74,7 +74,7 @@ def is_wrong(faults: Iterable[Fault]) -> bool:
 
 async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:
     """Return the case that the officer has just approved, and what was granted as titles and texts. Only the page after
-    such an approval makes this call."""
+    such an approval makes this RPC."""
     query = page.request.query_params
     number = query.get("before", "")
     if CONFIRM not in query or not typed.is_case_number(number):

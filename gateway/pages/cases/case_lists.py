@@ -81,7 +81,7 @@ async def list_cases(page: ThisPage, asked: PageAsked, cursor: Cursor = None) ->
 @router.post("")
 async def search(page: ThisPage) -> Response:
     """Find cases by what staff have typed into the search box of the list. They post it, because it may be the number
-    of a person, which must not be in an address. Words and filters lead to the list that they choose."""
+    of a person, which must not be in a URL. Words and filters lead to the list that they choose."""
     posted = await page.form()
     asked = {name: said for name in FILTERS if (said := text_in(posted, name).strip())}
     chosen = f"{page.place.base}/cases{'?' if asked else ''}{urlencode(asked)}"
@@ -104,7 +104,7 @@ async def _show_by_state(page: Page) -> Response:
 
 
 def groups_of(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Group a list of cases, so that the parts of a joint case are together. The group is at the place of its newest
+    """Group a list of cases, so that the parts of a joint case are together. The group is at the position of its newest
     part.
 
     Each group is `{"joint", "cases"}`. A case that is not part of a joint case has a group of its own, with `None` as

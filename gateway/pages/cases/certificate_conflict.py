@@ -20,7 +20,7 @@ CHOICES: Final = ("ask", "keep", "replace")
 
 
 def choice_in(posted: FormData) -> str:
-    """Return the officer's choice in the posted form, or an empty text if the page did not offer the choice yet."""
+    """Return the officer's choice in the posted form, or an empty string if the page did not offer the choice yet."""
     chosen = text_in(posted, FIELD)
     return chosen if chosen in CHOICES else ""
 

@@ -182,10 +182,10 @@ async def correction_page(
     at: Mapping[str, str] = MappingProxyType({}),
     seen: Collection[str] = (),
 ) -> Response:
-    """Answer with the page of a correction. It has both the form and the documents, since staff may have asked for
+    """Respond with the page of a correction. It has both the form and the documents, since staff may have asked for
     changes in either.
 
-    `at` has the faults of documents by their codes. `seen` are the documents that a clerk has ticked because they have
+    `at` has the errors of documents by their codes. `seen` are the documents that a clerk has ticked because they have
     them on paper.
     """
     earlier = await earlier_files(page, {"number": file["case"]["number"]}, file["documents"])

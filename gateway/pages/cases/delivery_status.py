@@ -1,4 +1,5 @@
-"""The messages about a case: through which channels they were sent, and whether they have arrived."""
+"""The delivery status of the notifications about a case: through which channels they were sent, and whether they have
+arrived."""
 
 from __future__ import annotations
 
@@ -25,7 +26,7 @@ async def show_messages(page: ThisPage, number: str) -> Response:
 
 def by_event(sent: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Group the sent messages by the event that they are about, with the newest event first. Each group has all
-    channels through which people were told about the event."""
+    channels through which people were notified about the event."""
     latest = {each["event_id"]: each["at"] for each in reversed(sent)}
     ordered = sorted(sent, key=lambda each: (latest[each["event_id"]], each["event_id"]), reverse=True)
     return [

@@ -1,4 +1,4 @@
-"""The page of a case: its history, its documents, and the actions that the visitor can take."""
+"""The detail page of a case: its history, its documents, and the actions that the visitor can take."""
 
 from __future__ import annotations
 
@@ -62,9 +62,9 @@ async def show_page(
     file: dict[str, Any] | None = None,
     faults: Sequence[Fault] = (),
 ) -> Response:
-    """Answer with the page of a case.
+    """Respond with the page of a case.
 
-    `posted` is what was typed into the form with the actions. After a fault, the page shows all of it again. `file` is
+    `posted` is what was typed into the form with the actions. After an error, the page shows all of it again. `file` is
     the data that `read_file` returns, if it was already read. `faults` are those that the page shows at fields.
     """
     file = file or await read_file(page, number)
@@ -163,7 +163,7 @@ async def declare(page: ThisPage, number: str) -> Response:
     try:
         await page.call(cases.declare_documents, number, ticked)
     except InvalidInput as error:
-        # answer without a redirect, since the reason is private and must not be in an address
+        # respond without a redirect, since the reason is private and must not be in a URL
         return await show_page(
             page, number, 422, sentence(error.faults[0], page.say), fault_at="declarations", ticked=ticked
         )

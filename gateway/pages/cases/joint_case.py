@@ -94,8 +94,8 @@ async def ask_before_withdrawing(page: ThisPage, number: str, part: str | None =
     """Show the question whether people really want to withdraw a part of a joint case. An empty `part` means all open
     parts. Without the parameter `part`, redirect to the case.
 
-    Actions are posted to this address. Browsers also open it with GET if somebody reloads the page that answered a
-    post, or reads that page in another language.
+    Actions are posted to this URL. Browsers also open it with GET if somebody reloads the response to a post, or reads
+    that page in another language.
     """
     address = f"{page.place.base}/joint/{number}"
     if part is None:

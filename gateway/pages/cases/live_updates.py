@@ -1,4 +1,5 @@
-"""Tells the open page of a case that the case has changed (`gateway.live_updates`)."""
+"""Live updates by server-sent events (SSE): notifies the open page of a case that the case has changed
+(`gateway.live_updates`)."""
 
 from __future__ import annotations
 
@@ -20,8 +21,8 @@ from gateway.web.page import ActingOver, Page, WaitingPage, get_waiting_page
 router = APIRouter(prefix="/cases")
 
 PLACES: Final = ("web", "app", "visit")
-"""The places at which open pages learn of changes. The kiosk is left out: people do not stay there, and the next person
-must not be told anything."""
+"""The channels in which open pages learn of changes. The kiosk is left out: people do not stay there, and the next
+person must not learn anything."""
 
 EVENTS: Final = "text/event-stream"
 HEADERS: Final = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
@@ -49,8 +50,8 @@ class _News(StreamingResponse):
 
 @router.get("/{number:code}/news")
 async def tell_news(page: WaitingPage, number: str, seen: Annotated[int, Query(ge=0, le=_LONGEST)] = 0) -> Response:
-    """Answer with a stream of events that tells an open page when its case has changed. `seen` says how many entries
-    the case's history had when the page was made. A browser that connects again by itself sends this number in
+    """Respond with a stream of server-sent events that tells an open page when its case has changed. `seen` says how
+    many entries the case's history had when the page was made. A browser that reconnects by itself sends this number in
     `Last-Event-ID`."""
     last = page.request.headers.get("last-event-id", "")
     known = int(last) if last.isascii() and last.isdecimal() and len(last) < 10 else seen
@@ -62,7 +63,7 @@ async def tell_news(page: WaitingPage, number: str, seen: Annotated[int, Query(g
     except TooManyListeners:
         return Response(status_code=429, headers={"Retry-After": "60"})
     try:
-        # this call also checks whether the person may see the case
+        # this RPC also checks whether the person may see the case
         listener.hear(await page.call(cases.get_version, number))
     except BaseException:
         listeners.remove(listener)
@@ -79,7 +80,7 @@ async def _goes_on(page: Page) -> bool:
     except ActingOver:
         return False
     except ServiceError:
-        # identity is briefly away
+        # identity is briefly down
         return True
     mandates = (each.acting and each.acting.mandate for each in (now, page))
     return now.visitor is not None and len(set(mandates)) == 1

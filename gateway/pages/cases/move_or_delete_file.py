@@ -28,8 +28,8 @@ _MOST: Final = 200
 
 
 async def change_files(page: Page, posted: FormData) -> str:
-    """Delete or move the file whose button was pressed. Return the code of the target document, or an empty text after
-    a deletion. If the file does not fit this document, `page.told_of_files` says why, and nothing has changed."""
+    """Delete or move the file whose button was pressed. Return the code of the target document, or an empty string
+    after a deletion. If the file does not fit this document, `page.told_of_files` says why, and nothing has changed."""
     if MOVE not in posted:
         await page.call(cases.delete_attachment, text_in(posted, "_remove")[:64])
         return ""

@@ -20,7 +20,7 @@ _ANSWERS: Final = {"correct": "next.correct", "supply": "next.supply"}
 @dataclass(frozen=True, slots=True)
 class NextStep:
     """The next step for the applicant, as the page of the case shows it at the top: a `text`, a list of `things` below
-    it, and a `button`. The button leads to the address `to` below the case's page, or to a place on this page
+    it, and a `button`. The button leads to the path `to` below the case's page, or to an anchor on this page
     (`#documents`).
 
     `is_wish` says that the step is optional. `is_fetched_at` says that the page also shows where and when the result
@@ -82,7 +82,7 @@ def _is_all_fetched(file: dict[str, Any], things: list[str]) -> bool:
 
 def _originals(shown: Shown) -> str:
     """Return a sentence with the requested documents that the applicant has to bring on paper, because they cannot be
-    handed in as files. Return an empty text if there are none."""
+    handed in as files. Return an empty string if there are none."""
     named = action_forms.papers_named(shown.file)
     documents = shown.file["item"].get("documents", ())
     brought = [each for each in documents if each.get("code") in named and each.get("electronic") is False]

@@ -1,8 +1,8 @@
 """The progress of a case for people who have its code or the link in an email, without signing in. The applicant also
 gets the code from here.
 
-Links and QR codes have the secret after a `#`. Browsers do not send that part of an address, so it is never in a log or
-on another site. A script posts it, and shows the answer on the same page.
+Links and QR codes have the secret after a `#`. Browsers do not send that part of a URL, so it is never in a log or on
+another site. A script posts it, and shows the response on the same page.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from gateway.web.qr_codes import picture_of
 
 router = APIRouter(prefix="/progress")
 codes = APIRouter(prefix="/cases")
-"""The routes for the progress code of a case, for the page of this case. They exist at every place that has such a
+"""The routes for the progress code of a case, for the page of this case. They exist in every channel that has such a
 page."""
 
 FORM: Final = "cases/progress_form.html"
@@ -39,7 +39,7 @@ async def show_form(page: ThisPage, number: InAddress = "", older: str = "") -> 
 
 def form_for(page: Page, number: str, older: str, template: str) -> Response:
     """Show the form that asks for the progress code. With `older`, it also asks for the case number, which codes of
-    former releases need. A number that is in the page's address is already filled in."""
+    earlier releases need. A number that is in the page's URL is already filled in."""
     asked, fault = read_number(page, number)
     return _form(page, template, 422 if fault else 200, number=asked, is_older=bool(older or fault), number_fault=fault)
 
@@ -50,7 +50,7 @@ async def show_progress(page: ThisPage) -> Response:
 
 
 async def answer(page: Page, template: str = "cases/progress.html", form: str = FORM) -> Response:
-    """Answer a posted progress code. If it is right, show the progress of the case with the template `template`.
+    """Handle a posted progress code. If it is right, show the progress of the case with the template `template`.
     Otherwise show the template `form` again, with what is wrong."""
     posted = await page.form()
     link, code = (text_in(posted, name)[:LONGEST_COPY] for name in ("link", "code"))
@@ -83,7 +83,7 @@ async def answer(page: Page, template: str = "cases/progress.html", form: str = 
 
 
 def _is_older(code: str) -> bool:
-    """Return whether a text is a progress code of a former release. Such a code only works together with the case
+    """Return whether a text is a progress code of an earlier release. Such a code only works together with the case
     number."""
     read = readable_codes.read(code)
     return len(read) == readable_codes.LENGTH and set(read) <= set(readable_codes.ALPHABET)
@@ -95,20 +95,20 @@ def _form(page: Page, template: str, status: int, **shown: Any) -> Response:
 
 
 def address_of(base_url: str, code: str | None) -> str:
-    """Return a link that shows the progress of a case directly. Without a code, return the address of the page that
-    asks for one."""
+    """Return a link that shows the progress of a case directly. Without a code, return the URL of the page that asks
+    for one."""
     return f"{base_url}/progress#{code}" if code else f"{base_url}/progress"
 
 
 def code_of(page: Page, case: dict[str, Any]) -> dict[str, Any]:
-    """Return the progress code of a case and the address where people enter it, as the page of the case shows them."""
+    """Return the progress code of a case and the URL where people enter it, as the page of the case shows them."""
     base = page.request.app.state.settings.base_url
     return {"progress_code": case.get("progress_code"), "progress_page": f"{base}/progress"}
 
 
 @codes.get("/{number:code}/progress.svg")
 async def show_progress_qr(page: ThisPage, number: str) -> Response:
-    """Answer with the QR code that leads to the progress of a case.
+    """Respond with the QR code that leads to the progress of a case.
 
     The page of the case hides it at first, and drawing it takes longer than making the whole page. So browsers request
     it only when somebody opens this part or prints the page.
@@ -118,7 +118,7 @@ async def show_progress_qr(page: ThisPage, number: str) -> Response:
 
 @codes.get("/{number:code}/rating.svg")
 async def show_rating_qr(page: ThisPage, number: str) -> Response:
-    """Answer with the QR code that leads to the rating of the case. Anybody who has the code in it can rate."""
+    """Respond with the QR code that leads to the rating of the case. Anybody who has the code in it can rate."""
     code = await _own_code(page, number)
     return _drawn(rate_by_code.address_of(page.request.app.state.settings.base_url, number, code))
 

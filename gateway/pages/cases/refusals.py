@@ -37,8 +37,8 @@ EVENTS: Final = {
 """The name of the event that each of these actions adds to the history of the case."""
 
 _SAID_AS: Final = {"accept_and_refuse": "refuse"}
-"""Maps an action to another one that has the same result for the applicant. Both use the texts of the second one in
-their question."""
+"""Maps an action to another one that has the same result for the applicant. Both use the texts of the second one on
+their confirmation page."""
 
 _APPROVAL: Final = re.compile(
     r"(拟|擬|审核|審核|审查|審查|情况属实|情況屬實|材料齐全|材料齊全|符合条件|符合條件|予以)*"
@@ -75,8 +75,8 @@ def reasons_in(posted: FormData) -> list[tuple[str, str]]:
 
 
 def fault_of(reason: str, say: Catalogue) -> str:
-    """Return a sentence that says why staff cannot use this text as the reason of a refusal. Return an empty text if
-    they can."""
+    """Return an error message that says why staff cannot use this text as the reason of a refusal. Return an empty
+    string if they can."""
     if not reason:
         return say("refusal.reason-needed")
     is_approval = _APPROVAL.fullmatch(_NO_LETTER.sub("", reason))

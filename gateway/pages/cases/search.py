@@ -1,7 +1,7 @@
-"""Staff search for the number of a case, a phone or an identity document in one field. A case is also found by the
-number that a department's system or a partner has for it.
+"""Case search: staff search for the number of a case, a phone or an identity document in one field. A case is also
+found by the number that a department's system or a partner has for it.
 
-The search is posted, so that personal numbers are not in addresses, logs or the browser's history.
+The search is posted, so that personal numbers are not in URLs, logs or the browser's history.
 """
 
 from __future__ import annotations
@@ -39,10 +39,10 @@ async def search(page: ThisPage) -> Response:
 
 
 async def find(page: Page, said: str, otherwise: str | None = None) -> Response:
-    """Answer with the case that has this number or code, or with a list of the cases that somebody may mean by it.
+    """Respond with the case that has this number or code, or with a list of the cases that somebody may mean by it.
 
-    If the text finds nothing and cannot be the number of a person, lead to the address `otherwise`. A mistyped number
-    still says who is meant, so it must not get into an address.
+    If the text finds nothing and cannot be the number of a person, redirect to the URL `otherwise`. A mistyped number
+    still says who is meant, so it must not get into a URL.
     """
     try:
         if number := case_in(said):

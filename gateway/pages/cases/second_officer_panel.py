@@ -1,4 +1,5 @@
-"""The part of a case's page about an action that needs two officers: who requests it and why, and its consequences."""
+"""The part of a case's page about an action that needs two officers (four-eyes principle): who requests it and why, and
+its consequences."""
 
 from __future__ import annotations
 
@@ -32,7 +33,7 @@ def needed_for(file: dict[str, Any]) -> Sequence[str]:
 
 
 def request_in(file: dict[str, Any], say: Catalogue) -> dict[str, Any] | None:
-    """Return the case's open request for a colleague's confirmation, or `None`. `told` says who will be told of the
+    """Return the case's open request for a colleague's confirmation, or `None`. `told` says who will be notified of the
     action, and `ends` what ends for the applicant. The requesting officer has read the same sentences."""
     request: dict[str, Any] | None = (file.get("second_officer") or {}).get("request")
     if not request:

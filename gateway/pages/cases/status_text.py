@@ -69,7 +69,7 @@ _RULES: Final[tuple[_Rule, ...]] = (
 
 def in_words(file: dict[str, Any], say: Catalogue) -> str:
     """Describe the state of a case for its applicant. If there is a day by which somebody has to act, a second sentence
-    names it. `file` is the answer of `cases.get_case_file`."""
+    names it. `file` is the response of `cases.get_case_file`."""
     case = file["case"]
     turns = [entry["event"] for entry in file["history"] if entry["event"] in _TURNS]
     situation = _Situation(case, turns[-1] if turns else "", (file.get("result") or {}).get("status") == "superseded")
@@ -90,7 +90,7 @@ _ENDED: Final = "closed"
 
 def of_anybody(progress: dict[str, Any], say: Catalogue) -> str:
     """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
-    the answer of `cases.get_progress`."""
+    the response of `cases.get_progress`."""
     status = (progress["decision"] or _ENDED) if progress["status"] == _ENDED else progress["status"]
     is_applicants_turn = progress.get("awaited") == "applicant" or progress.get("awaits_applicant")
     if is_applicants_turn and status in ("submitted", "accepted"):
@@ -105,7 +105,7 @@ def of_anybody(progress: dict[str, Any], say: Catalogue) -> str:
 
 def for_callers(file: dict[str, Any], say: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
-    because nobody knows who calls. `file` is the answer of `cases.get_case_file`."""
+    because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
     stands = of_anybody(file["case"] | {"department_name": _own_name(file)}, say)
     if not file["case"]["answer_by"]:
         return stands
@@ -146,7 +146,7 @@ def _reason(history: list[dict[str, Any]]) -> str:
 
 def _then(case: dict[str, Any], say: Catalogue) -> str:
     """Return a sentence that says by when somebody acts. This is the applicant if staff have asked them for something,
-    and otherwise the department. Return an empty text if there is no such day."""
+    and otherwise the department. Return an empty string if there is no such day."""
     due = case["due"]
     if case["answer_by"]:
         return say("stands.answer-by", day=say.last_day(case["answer_by"]))

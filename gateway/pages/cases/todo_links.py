@@ -1,4 +1,4 @@
-"""Finds the page for each thing that a person has to do."""
+"""Links for the to-do list: finds the page for each thing that a person has to do."""
 
 from __future__ import annotations
 
@@ -7,7 +7,8 @@ from typing import Any
 
 
 def with_addresses(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
-    """Return the things that a person has to do, each with the `address` of the page on which they can do it."""
+    """Return the things that a person has to do, each with the URL (key `address`) of the page on which they can do
+    it."""
     return [each | {"address": base + _page_of(each)} for each in map(_with_kind, waiting)]
 
 

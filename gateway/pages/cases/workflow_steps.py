@@ -1,4 +1,5 @@
-"""The steps of a case in words: where it is, what is ahead, and which step an entry of its history has finished."""
+"""Describes the workflow steps of a case: where it is, what is ahead, and which step an entry of its history has
+finished."""
 
 from __future__ import annotations
 
@@ -28,7 +29,7 @@ def current_of(file: dict[str, Any], say: Catalogue) -> Current | None:
 
 
 def finished_in(file: dict[str, Any], say: Catalogue, entry: dict[str, Any]) -> str:
-    """Return the name of the step that this entry of the history has finished, or an empty text."""
+    """Return the name of the step that this entry of the history has finished, or an empty string."""
     return _name_of((entry.get("details") or {}).get("step"), file, say) if entry["event"] == FINISHED else ""
 
 

@@ -35,7 +35,7 @@ NOT_ASSIGNED = ("to-check", "to-confirm", "opinions", DONE)
 IF_ANY = ("to-call", "to-confirm", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
 FORMER = ("late",)
-"""Names of worklists that have no tab any more. Old addresses may still contain them."""
+"""Names of worklists that have no tab any more. Old URLs may still contain them."""
 MOST_COUNTED = 99
 COUNTS_SECONDS: Final = 5
 _ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
@@ -99,7 +99,7 @@ async def _page(
 
 def _filters(work: dict[str, Any], chosen: str) -> list[str]:
     """Return the tabs of the worklist. Only supervisors get a tab for escalated cases, since they look after them;
-    these cases are also in everybody's list. The tab for what was done today is left out if `cases` runs the former
+    these cases are also in everybody's list. The tab for what was done today is left out if `cases` runs the previous
     release, which does not count that."""
     counts = work.get("counts", {})
     hidden = [each for each in IF_ANY if each != chosen and not counts.get(each)]
@@ -141,7 +141,7 @@ def _versions_in(posted: FormData) -> dict[str, int]:
 
 async def _other_work(page: Page) -> dict[str, int]:
     """Return how many messages and bad ratings wait for the department. `rating` is asked at most once in
-    `COUNTS_SECONDS`, however many officers look. If it does not answer, return nothing, and the page shows the cases
+    `COUNTS_SECONDS`, however many officers look. If it does not respond, return nothing, and the page shows the cases
     without these numbers."""
     kept: TimedCache[dict[str, int]] = page.request.app.state.work_counts
     try:
@@ -159,7 +159,7 @@ async def show_next_case(
     page: ThisPage, after: Annotated[str, Query(max_length=40)] = "", acted: bool = False
 ) -> Response:
     """Redirect to the next case without reserving it. Only pages that were opened before an upgrade have a link to this
-    address."""
+    URL."""
     return _lead_to(await page.call(cases.get_next_work, after, acted), {})
 
 
@@ -198,8 +198,8 @@ def _lead_to(number: str | None, from_list: dict[str, str], told: Mapping[str, s
 
 
 def list_in(said: Mapping[str, Any] | FormData) -> dict[str, str]:
-    """Return the filters of the worklist from which an officer came. They are in the address of the page or in its
-    form. Without filters, the result is empty."""
+    """Return the filters of the worklist from which an officer came. They are in the URL of the page or in its form.
+    Without filters, the result is empty."""
     shown, assigned = str(said.get("shown", "")), str(said.get("assigned", ""))
     found = {"shown": shown} if shown in SHOWN[1:] + FORMER else {}
     return found | ({"assigned": assigned} if _ACCOUNT.fullmatch(assigned) else {})

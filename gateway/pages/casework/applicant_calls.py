@@ -1,5 +1,5 @@
-"""Records that staff have called an applicant whom no message has reached, and what a case that was taken over
-lacks."""
+"""Records that staff have phoned an applicant whom no message has reached, and what a case that was imported from a
+legacy system lacks."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
 """An officer makes an appointment with an applicant on a page of its own, changes it or calls it off. The applicant is
-told each time."""
+notified each time."""
 
 from __future__ import annotations
 

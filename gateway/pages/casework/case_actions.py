@@ -1,4 +1,4 @@
-"""Handles the forms on the page of a case: an action, perhaps after a question, or an internal note."""
+"""Handles the forms on the page of a case: an action, perhaps after a confirmation, or an internal note."""
 
 from __future__ import annotations
 
@@ -51,8 +51,8 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
     """Show the question whether the applicant really wants to withdraw a case. For any other action, redirect to the
     case.
 
-    Actions are posted to this address. Browsers also open it with GET if somebody reloads the page that answered a
-    post, or reads that page in another language.
+    Actions are posted to this URL. Browsers also open it with GET if somebody reloads the response to a post, or reads
+    that page in another language.
     """
     address = f"{page.place.base}/cases/{number}"
     if action != "withdraw":
@@ -114,8 +114,8 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
 
 
 def _has_changed(file: dict[str, Any], read: list[int] | None) -> bool:
-    """Return whether somebody has changed the case since the version that staff have `read`. Entries that the platform
-    writes by itself as time passes do not count."""
+    """Optimistic locking: return whether somebody has changed the case since the version that staff have `read`.
+    Entries that the platform writes by itself as time passes do not count."""
     if read is None or read == [file["case"]["sequence"]]:
         return False
     since = [entry for entry in file["history"] if entry["sequence"] > read[0]]

@@ -1,5 +1,5 @@
-"""An officer asks a colleague or another department for an opinion on a case, on a page of its own. The answer is given
-and shown on the page of the case."""
+"""Consultations: an officer asks a colleague or another department for an opinion on a case, on a page of its own. The
+answer is given and shown on the page of the case."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ async def answer(page: ThisPage, number: str, opinion: str) -> Response:
             page, number, 422, sentence(invalid.faults[0], page.say), f"answer-{opinion}", posted=posted
         )
     except ActionNotAllowed:
-        # the question has ended meanwhile, so the case may be hidden already. Nothing that was typed is lost
+        # the question has ended in the meantime, so the case may be hidden already. Nothing that was typed is lost
         return page.render("casework/consultation_closed.html", 409, number=number, typed=said, section="/work")
     # whoever is in another department cannot see the case any more
     return RedirectResponse("/work?shown=opinions&answered=1", 303)

@@ -19,7 +19,7 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/cases")
 
 NOTE = "check_note"
-"""The name of the field for the note about a check. The field also has this as its id, so that a fault can link to
+"""The name of the field for the note about a check. The field also has this as its id, so that an error can link to
 it."""
 
 

@@ -1,6 +1,6 @@
-"""Actions that take something back from an applicant, such as revoking a result. They need two officers. One requests
-the action on the page of the case, of its result or of a declaration. A colleague confirms it on the page of the
-case."""
+"""The four-eyes principle for actions that take something back from an applicant, such as revoking a result. They need
+two officers. One requests the action on the page of the case, of its result or of a declaration. A colleague confirms
+it on the page of the case."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Recovery of an account at the counter. A clerk checks the person's card, and gives them a code for setting a new
-password on their phone."""
+"""Account recovery (password reset) at the counter. A clerk checks the person's card, and gives them a code for setting
+a new password on their phone."""
 
 from __future__ import annotations
 

@@ -64,7 +64,7 @@ PHOTO: Final = "_photo"
 """The name of the hidden field with the code of the photo that the clerk has to take before accepting the case."""
 EVERY_PAPER: Final = "_every_paper"
 TOLD: Final = "_repeat"
-"""The name of the hidden fields with the numbers of cases of which the page has told the clerk, because they have the
+"""The name of the hidden fields with the numbers of cases of which the page has warned the clerk, because they have the
 same answers."""
 MOST_PAPERS: Final = 50
 
@@ -183,9 +183,9 @@ def _faults_of_papers(page: Page, posted: FormData, ticks: Ticks) -> dict[str, s
 async def _look_first(
     page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData, *, is_other_person: bool
 ) -> Response | None:
-    """Answer with the form again if the clerk has to do something before filing. They may have to see originals, take a
-    photo, or check odd answers or other cases with the same answers. Odd answers and other cases stop the filing only
-    once."""
+    """Respond with the form again if the clerk has to do something before filing. They may have to see originals, take
+    a photo, or check implausible answers or other cases with the same answers. Implausible answers and other cases stop
+    the filing only once."""
     ticks = _ticks_in(posted)
     faults = _faults_of_papers(page, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
     form = form.asking_about(posted)
@@ -288,7 +288,7 @@ def _page(
     repeats: Sequence[dict[str, Any]] = (),
     is_other_person: bool = False,
 ) -> Response:
-    """Answer with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other
+    """Respond with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other
     cases with the same answers."""
     item, found, say = opened.item, opened.found["documents"], page.say
     documents = described(item, found, page, faults=at)

@@ -1,4 +1,4 @@
-"""Reads what a card reader types. The browser keeps the card's number in encrypted form until it is needed again,
+"""Parses what a card reader types. The browser holds the card's number in encrypted form until it is needed again,
 together with the secret of the previous person's visit."""
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ _NUMBER: Final = re.compile("(?=([0-9]{17}[0-9X]))")
 
 
 class Card(NamedTuple):
-    """A card that was read on the previous page. `former` is the secret of the visit that was open at that time. It is
-    set only if that visit has an unsent form, about which the clerk still has to decide."""
+    """A card that was read on the previous page. `former` is the secret of the previous visit, which was open at that
+    time. It is set only if that visit has an unsent form, about which the clerk still has to decide."""
 
     number: str = ""
     former: str = ""

@@ -1,5 +1,5 @@
-"""At the counter, a clerk confirms that they have seen a person's card. The account then has the third level of
-assurance."""
+"""In-person identity check: at the counter, a clerk confirms that they have seen a person's card. The account then has
+the third level of assurance."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _FAULTS = {
     ("/name", "required"): ("no-name", "name"),
     ("/name", "same"): ("other-name", "name"),
 }
-"""For each fault that `identity` may find: which text says so, and at which field."""
+"""For each error that `identity` may find: which text says so, and at which field."""
 
 MAX_USERNAME, MAX_NUMBER, MAX_NAME = 254, 40, 100
 

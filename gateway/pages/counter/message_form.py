@@ -31,15 +31,15 @@ CHECK: Final = "check"
 @router.get("")
 async def show_form(page: ThisPage, case: InAddress = "") -> Response:
     _ = page.signed_in
-    # the form contains the message's key, so that sending it twice writes one message
+    # the form contains the message's idempotency key, so that sending it twice writes one message
     typed = {"kind": COMPLAINT, "text": "", "department": "", "case": case, "key": str(uuid.uuid4())}
     return await _show(page, typed)
 
 
 @router.post("")
 async def write(page: ThisPage) -> Response:
-    """Show the person what the clerk has typed, or send it after the person has read it. The receipt is the answer to
-    the post, because no address may lead to it later."""
+    """Show the person what the clerk has typed, or send it after the person has read it. The receipt is the response to
+    the post, because no URL may lead to it later."""
     posted = await page.form()
     typed = {name: text_in(posted, name) for name in FIELDS}
     wish = text_in(posted, "wish")

@@ -1,5 +1,5 @@
-"""The counter: a clerk signs in and reads a citizen's card, and then acts for this citizen in the clerk's own name (RFC
-8693)."""
+"""The counter: a clerk signs in and reads a citizen's card, and then acts for this citizen in the clerk's own name
+(token exchange, RFC 8693)."""
 
 from __future__ import annotations
 
@@ -46,8 +46,8 @@ filled in again when the citizen returns."""
 CARD = "sealed_card"
 """The name of a field with the encrypted number of a card that was read on the previous page (`cards.sealed`)."""
 UNSENT_AT, LEFT = "unsent_at", "left"
-"""The names of two fields with the address of a page on which a form was not sent: where the next card was read, and
-where the clerk decides what becomes of the form."""
+"""The names of two fields with the URL of a page on which a form was not sent: where the next card was read, and where
+the clerk decides what becomes of the form."""
 SAVING_SECONDS = 10
 """How long a browser needs at most to save a draft while it leaves the draft's page."""
 
@@ -74,7 +74,7 @@ async def finish_sign_in(page: ThisPage, code: str = "", state: str = "", error:
 
 @router.get("")
 async def go_to_counter() -> Response:
-    """Redirect people who type the address without the last slash: all pages of the counter are below it
+    """Redirect people who type the URL without the last slash: all pages of the counter are below it
     (`gateway.auth.channels`)."""
     return RedirectResponse(TARGET, 303)
 
@@ -168,8 +168,8 @@ async def _begin_by_card(page: Page, number: str, name: str | None, sealed: str,
 
 
 def _left_unsent(page: Page, posted: FormData) -> str:
-    """Return the address of the page in this visit on which a form was typed but not sent. A script of that page posts
-    the address when the clerk reads the next card. Return an empty text if there is no such page."""
+    """Return the URL of the page in this visit on which a form was typed but not sent. A script of that page posts the
+    URL when the clerk reads the next card. Return an empty string if there is no such page."""
     left = local_path(text_in(posted, UNSENT_AT))
     is_open = page.cookies.read(page.request, VISIT) is not None
     return left if is_open and left.startswith(f"{VISIT_PLACE.base}/") else ""
@@ -226,8 +226,8 @@ async def _send_code(page: Page, phone: str, awaited: str) -> Response:
 @router.get("/visits/former")
 @router.get("/codes")
 async def return_to_counter() -> Response:
-    """Redirect to the first page of the counter. This address is only meant for posts. Browsers also open it with GET
-    if somebody reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the first page of the counter. This URL is only meant for POST requests. Browsers also open it with
+    GET if somebody reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(TARGET, 303)
 
 
@@ -248,8 +248,8 @@ async def _open(page: Page, presence_token: str, awaited: str) -> Response:
 
 
 async def _page_of(page: Page, secret: str, awaited: str) -> str:
-    """Return the address of the page on which a visit begins. If a form that was typed for this citizen in their last
-    visit was not sent, it is the page of this form. Otherwise it is the first page of a visit."""
+    """Return the URL of the page on which a visit begins. If a form that was typed for this citizen in their last visit
+    was not sent, it is the page of this form. Otherwise it is the first page of a visit."""
     citizen = await page.request.app.state.visits.visitor(secret)
     try:
         found = await form_recovery.get(page.request, awaited, citizen.actor)
@@ -261,8 +261,8 @@ async def _page_of(page: Page, secret: str, awaited: str) -> str:
 def _counter(
     page: Page, status: int = 200, fault: str = "", awaited: str = "", card: str = "", told: str = ""
 ) -> Response:
-    """Show the page on which a clerk begins a visit. `card` is the sealed number of a person without an account, whose
-    name the page asks for. `told` is a text about the fault, if the usual text of `fault` is not enough."""
+    """Show the page on which a clerk begins a visit. `card` is the encrypted number of a person without an account,
+    whose name the page asks for. `told` is a text about the error, if the usual text of `fault` is not enough."""
     told = told or (page.word("hall-fault", fault) if fault else "")
     # do not show the card's data again: the next person at the counter also sees the screen
     return page.render("counter/hall.html", status=status, fault=fault, awaited=awaited, card=card, told=told)

@@ -33,8 +33,8 @@ ACCEPT: Final = "accept"
 CONFIRM: Final = "finish_step"
 UNDO: Final = "undo"
 FAMILY: Final = "family"
-"""A value of the parameter `done` in the page's address. The page then says that somebody may now act for the citizen
-in all matters."""
+"""A value of the parameter `done` in the page's URL. The page then says that somebody may now act for the citizen in
+all matters."""
 TAKE: Final = ("correct", "supply")
 """The actions with which a citizen hands in documents. At the counter, the clerk takes them on the citizen's behalf,
 and the history of the case names the clerk."""
@@ -136,6 +136,6 @@ async def undo(page: ThisPage, number: str) -> Response:
 @router.get("/cases/{number:code}/undo")
 @router.get("/cases/{number:code}/next")
 async def return_to_visit(number: str) -> Response:
-    """Redirect to the first page of the visit. This address is only meant for posts. Browsers also open it with GET if
-    somebody reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the first page of the visit. This URL is only meant for POST requests. Browsers also open it with GET
+    if somebody reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(START, 303)

@@ -1,4 +1,5 @@
-"""The letters of a department, for its officers: letters to print, letters to post, and letters that came back."""
+"""The paper letters of a department, for its officers: letters to print, letters to post, and letters that came
+back."""
 
 from __future__ import annotations
 
@@ -90,6 +91,6 @@ async def note_return(page: ThisPage) -> Response:
 @router.get("/returned")
 @router.get("/batches")
 async def return_to_letters() -> Response:
-    """Redirect to the page of the letters. This address is only meant for posts. Browsers also open it with GET if
-    somebody reloads the page that answered a post."""
+    """Redirect to the page of the letters. This URL is only meant for POST requests. Browsers also open it with GET if
+    somebody reloads the response to a POST."""
     return RedirectResponse(HERE, 303)

@@ -1,5 +1,5 @@
-"""The page that tells the head of a department what to improve. It shows at most three findings of a month: those that
-affect most people. Each has a count, and a link to the cases or texts behind it."""
+"""Monthly findings: the page that shows the head of a department what to improve. It shows at most three findings of a
+month: those that affect most people. Each has a count, and a link to the cases or texts behind it."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ async def download_findings(
     """Return the findings of a month as an Excel workbook, also those for which the page has no room."""
     found, said = await _ask(page, month or None, department or None)
     if said is None:
-        # nobody would see that the file lacks what people say
+        # nobody would see that the file lacks the common topics
         raise ServiceUnavailable("rating")
     shown, say = found["month"], page.say
     headings = [say("mend.title"), say("mend.why"), say("mend.unit")]
@@ -99,7 +99,7 @@ def _findings(page: Page, found: dict[str, Any], said: dict[str, Any] | None) ->
 
 
 async def _ask(page: Page, month: str | None, department: str | None) -> tuple[dict[str, Any], dict[str, Any] | None]:
-    """Ask both services at once. Without an answer from `rating`, the page shows what `cases` has found."""
+    """Call both services concurrently. Without a response from `rating`, the page shows what `cases` has found."""
     found, said = await asyncio.gather(
         page.call(cases.get_findings, month, department), _get_said(page, month, department)
     )

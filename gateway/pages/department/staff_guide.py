@@ -26,8 +26,8 @@ MOST_STEPS: Final = 3
 class Situation:
     """One situation in the guide for staff. Its heading and its steps are in the catalogues.
 
-    `address` is the page on which staff carry out the steps, and `key` is the key of that page's title. `named` maps
-    the placeholders in the steps to the keys of texts, such as the label of a button.
+    `address` is the path of the page on which staff carry out the steps, and `key` is the key of that page's title.
+    `named` maps the placeholders in the steps to the keys of texts, such as the label of a button.
     """
 
     name: str

@@ -1,4 +1,5 @@
-"""The standard texts of a department. Its officers read them here, and its supervisors and editors write them."""
+"""The standard texts (text snippets) of a department. Its officers read them here, and its supervisors and editors
+write them."""
 
 from __future__ import annotations
 
@@ -55,7 +56,7 @@ async def list_texts(
 
 @router.get("/new")
 async def show_new(page: ThisPage) -> Response:
-    # a form that is shown again with what was typed keeps its id. So sending it twice creates one text
+    # idempotency: a form that is shown again with what was typed keeps its id. So sending it twice creates one text
     begun = _EDITED.fullmatch(page.unsent.sent_to) if page.unsent else None
     empty = dict.fromkeys(FIELDS, "")
     return await _form(page, begun[1] if begun else str(uuid.uuid4()), 0, Both(empty), marks_of(empty))
@@ -69,7 +70,7 @@ async def show_text(page: ThisPage, text: UUID) -> Response:
     except NotFound:
         if page.unsent is None:
             raise
-        # the first attempt to save had a fault, so the text does not exist yet
+        # the first attempt to save had an error, so the text does not exist yet
         return await _form(page, str(text), 0, Both(dict.fromkeys(FIELDS, "")), "")
     typed = _typed_of(now)
     return await _form(page, str(text), now["revision"], Both(typed), marks_of(typed))
@@ -93,8 +94,8 @@ async def save(page: ThisPage, text: UUID) -> Response:
 
 
 async def _bring_together(page: Page, text: UUID, typed: dict[str, str], posted: FormData) -> Response:
-    """Save a text that others have changed since its form was opened. If they have changed the same fields, do not save
-    it, but show what was typed beside what they have saved."""
+    """Resolve an edit conflict: save a text that others have changed since its form was opened. If they have changed
+    the same fields, do not save it, but show what was typed beside what they have saved."""
     now = await page.call_as_oneself(cases.get_standard_text, str(text))
     there = _typed_of(now)
     both = compare(typed, there, posted)
@@ -161,7 +162,7 @@ def _require_writer(page: Page) -> None:
 async def _form(
     page: Page, text: str, revision: int, both: Both, marks: str, faults: dict[str, str] | None = None
 ) -> Response:
-    """Answer with the form of a standard text. `marks` are checksums of its fields as they are saved in this
+    """Respond with the form of a standard text. `marks` are checksums of its fields as they are saved in this
     `revision`."""
     _require_writer(page)
     department = page.signed_in.actor.department
@@ -198,7 +199,7 @@ def _typed_of(text: dict[str, Any]) -> dict[str, str]:
 
 
 def _faults_at(faults: list[Fault], page: Page) -> dict[str, str]:
-    """Return what is wrong with the text, in words, by the ids of the form's fields."""
+    """Return the validation error messages, by the ids of the form's fields."""
     at: dict[str, str] = {}
     for fault in faults:
         _, name, *rest = fault["pointer"].split("/")

@@ -1,4 +1,4 @@
-"""The figures of a department's cases as tables, with bars that show the same."""
+"""Statistics of a department's cases as tables, with bars that show the same."""
 
 from __future__ import annotations
 
@@ -80,15 +80,15 @@ async def download_statistics(
 
 
 def _address(department: str | None, said: Mapping[str, str], region: str = "", ending: str = "") -> str:
-    """Return the address of this page with the figures of one region, or of all regions if none is named. With an
-    `ending`, it is the address of the file with the same figures."""
+    """Return the URL of this page with the statistics of one region, or of all regions if none is named. With an
+    `extension`, it is the URL of the file with the same statistics."""
     query = {"department": department, "region": region, **said}
     return f"/work/statistics{ending}?{urlencode({name: value for name, value in query.items() if value})}"
 
 
 def _cases_of(region: str | None, **filters: str | None) -> str:
-    """Return the address of the list of cases behind a figure. It has the same region and filters as the figure,
-    because the reader may be allowed to see more cases than were counted."""
+    """Return the URL of the list of cases behind a number. It has the same region and filters as the number, because
+    the reader may be allowed to see more cases than were counted."""
     chosen = {**filters, "region": region}
     return f"/cases?{urlencode({name: value for name, value in chosen.items() if value})}"
 

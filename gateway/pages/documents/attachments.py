@@ -1,4 +1,4 @@
-"""Documents on the pages of drafts and cases: uploaded with a plain form, and downloaded."""
+"""Attached documents on the pages of drafts and cases: uploaded with a plain form, and downloaded."""
 
 from __future__ import annotations
 
@@ -36,15 +36,15 @@ HANDED_IN = ("received", "clean")
 """The statuses of a file that counts as handed in. An incomplete or refused file does not count."""
 
 FILE_OF: Final = "_file."
-"""The beginning of the name of each file field. The code of its document follows. No field of an item's form can begin
+"""The prefix of the name of each file field. The code of its document follows. No field of an item's form can begin
 with it."""
 
 PORTRAIT: Final = "photograph"
-"""The kind of proof for documents that are a photo of a person. A photo of a paper must show all its edges, and a photo
-of a person has none, so the page explains it differently."""
+"""The kind of proof for documents that are a photo of a person. A photo of a paper document must show all its edges,
+and a photo of a person has none, so the page explains it differently."""
 
 GONE: Final = "gone"
-"""The code of the fault if a file was uploaded for a draft that no longer exists."""
+"""The code of the error if a file was uploaded for a draft that no longer exists."""
 
 
 def described(
@@ -111,8 +111,8 @@ def _taken(asked: dict[str, Any], say: Catalogue) -> str:
 
 
 def faults_at(faults: list[Fault], item: dict[str, Any], page: Page) -> tuple[dict[str, str], list[Fault]]:
-    """Separate the faults that belong to documents from all others. Return a sentence for each document with a fault,
-    by its code, and the list of the other faults."""
+    """Separate the errors that belong to documents from all others. Return a message for each document with an error,
+    by its code, and the list of the other errors."""
     of_documents = {f"/documents/{each.get('code')}": each.get("code") for each in item.get("documents", ())}
     at = {of_documents[each["pointer"]]: each for each in faults if each["pointer"] in of_documents}
     others = [each for each in faults if each["pointer"] not in of_documents]
@@ -141,10 +141,10 @@ def size(length: int) -> str:
 
 def _fault(code: str, page: Page) -> str:
     """Return the text that the page shows if the file that was just uploaded for this document was refused. Otherwise
-    return an empty text.
+    return an empty string.
 
-    After an upload, the address of the page contains the code of the fault, so that the page can be reloaded. Codes
-    that we do not know are ignored.
+    After an upload, the URL of the page contains the code of the error, so that the page can be reloaded. Codes that we
+    do not know are ignored.
     """
     told = next((each for each in _told_of_files(page) if each.get("document") == code), {})
     fault, value = told.get("fault", ""), told.get("of", "")
@@ -165,7 +165,7 @@ async def add_to_joint_case(page: ThisPage, number: str, document: str) -> Respo
 
 async def take_files(page: Page, target: dict[str, str], document: str) -> FormData:
     """Save the files that were chosen for one `document`, for the button beside it. This is like `take_chosen`, but
-    here it is a fault if no file was chosen."""
+    here it is an error if no file was chosen."""
     posted = await take_chosen(page, lambda _: target, document)
     page.told_of_files = page.told_of_files or [{"document": document, "fault": "nothing"}]
     return posted
@@ -212,7 +212,7 @@ async def _take(page: Page, form: FileForm, target: dict[str, str], document: st
         # the case was decided in the meantime, so the page shows its present state
         return {}
     except NotFound:
-        # the draft was filed or deleted elsewhere. The code that then saves or files it tells the person
+        # the draft was filed or deleted elsewhere. The code that then saves or files it informs the person
         return {"document": document, "fault": GONE}
     return {"attached": "1"}
 
@@ -271,8 +271,8 @@ def is_gone(page: Page) -> bool:
 
 
 def after_files(page: Page, address: str, document: str) -> str:
-    """Return the address to which the browser is redirected after an upload. Its query says for each file whether it
-    was accepted, or what was wrong."""
+    """Return the URL to which the browser is redirected after an upload. Its query says for each file whether it was
+    accepted, or what was wrong."""
     return f"{address}?{urlencode([pair for each in page.told_of_files for pair in each.items()])}#document-{document}"
 
 
@@ -282,7 +282,7 @@ def is_attached(page: Page) -> bool:
 
 def _told_of_files(page: Page) -> list[dict[str, str]]:
     """Return for each uploaded file whether it was accepted, or what was wrong. The files came with this request, or
-    with the post that has redirected to this address."""
+    with the post that has redirected to this URL."""
     told = [*page.told_of_files]
     if not told:
         for name, value in page.request.query_params.multi_items():

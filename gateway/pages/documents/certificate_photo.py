@@ -26,7 +26,7 @@ class Wanted:
 
 
 def printed_in(item: dict[str, Any]) -> str:
-    """Return the code of the document whose picture the item's certificates show. Return an empty text if they show
+    """Return the code of the document whose picture the item's certificates show. Return an empty string if they show
     none."""
     result = item.get("result", {})
     return str(result.get("photo", "")) if result.get("electronic") else ""

@@ -41,8 +41,8 @@ CAME_TO_NOTHING: Final = ("declined", "not-found", "needs-citizen", "overdue")
 """The statuses of requested evidence in which the platform could not get the document. The page then says why, and what
 to do now."""
 FAULTS: Final = ("too-late", "expired", "asks", "own", "changed", "unfit")
-"""The reasons for which an action on evidence can be refused, as far as the page has a text for them. The page's
-address names the reason, so that the page can be reloaded."""
+"""The reasons for which an action on evidence can be refused, as far as the page has a text for them. The page's URL
+names the reason, so that the page can be reloaded."""
 _CORRECTIONS: Final = ("case.corrected", "case.supplied", "case.form-corrected")
 ANSWERS_CHANGED: Final = "answers-changed"
 _OF_ANSWERS: Final = ("not-own", ANSWERS_CHANGED)
@@ -50,7 +50,7 @@ _OF_ANSWERS: Final = ("not-own", ANSWERS_CHANGED)
 they no longer count."""
 _OF_RULES: Final = ("asks", "own")
 """Those of the `FAULTS` that are rules of `cases`. Their texts are in the catalogue as `rule.evidence.asks` and
-`rule.evidence.own`, and those of the others as `evidence.<fault>`."""
+`rule.evidence.own`, and those of the others as `evidence.<code>`."""
 CORRECTED: Final = "corrected"
 TOLD: Final = ("withdrawn", "too-late")
 MOST_ASKS = 3
@@ -313,8 +313,8 @@ async def _decide(page: Page, number: str, document: str, posted: FormData) -> N
 
 
 def version_in(posted: FormData) -> list[int] | None:
-    """Return the version of the case that the person had on the page when they posted this form, as a list with one
-    number. Return `None` if the form does not name it."""
+    """Return the version of the case that the person had on the page when they posted this form (for optimistic
+    locking), as a list with one number. Return `None` if the form does not name it."""
     version = text_in(posted, "_version")
     return [int(version)] if version.isascii() and version.isdecimal() and len(version) < 10 else None
 

@@ -149,8 +149,8 @@ def _answer_in(posted: FormData, form: FilledForm) -> dict[str, Any]:
 
 
 def _at_fields(faults: list[Fault], form: FilledForm) -> list[Fault]:
-    """Return the faults, each with the name of the field at which the page shows it. A fault of the evidence as a whole
-    is shown at the first field for its contents."""
+    """Return the errors, each with the name of the field at which the page shows it. An error of the evidence as a
+    whole is shown at the first field for its contents."""
     names = [each.name for section in form.sections for each in section.fields]
     first = next((name for name in names if name.startswith(_OF_CONTENT)), "result")
     return [_at_field(fault, first) for fault in faults]

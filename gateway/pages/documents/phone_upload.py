@@ -1,7 +1,9 @@
-"""Lets people photograph documents with their phone for a form that they fill in at a kiosk, which then shows them.
+"""Uploads from a phone: lets people photograph documents with their phone for a form that they fill in at a kiosk,
+which then shows them.
 
-No sign-in is needed, but a ticket (`phone_tickets`). With the ticket, the phone can upload pictures for the documents
-that it names, and read how many there are. So somebody who photographs the kiosk's screen learns nothing.
+No sign-in is needed, but an upload token, the ticket (`phone_tickets`). With the ticket, the phone can upload pictures
+for the documents that it names, and read how many there are. So somebody who photographs the kiosk's screen learns
+nothing.
 """
 
 from __future__ import annotations
@@ -38,8 +40,8 @@ _READ: Final[dict[str, Callable[[Any, str], dict[str, Any]]]] = {
 
 @router.get("")
 async def show_page(page: ThisPage) -> Response:
-    """Show the page that the QR code at a kiosk opens. It contains no data. Its script posts the part of the address
-    after the `#`, and gets the list of documents."""
+    """Show the page that the QR code at a kiosk opens. It contains no data. Its script posts the fragment of the URL,
+    and gets the list of documents."""
     return page.render("documents/phone_upload.html")
 
 
@@ -67,8 +69,8 @@ async def take_picture(page: ThisPage, document: str) -> Response:
 
 @router.post("/news")
 async def say_what_is_new(page: ThisPage) -> Response:
-    """Return a text that changes when the phone has uploaded a picture. The kiosk's page asks for it again and again.
-    This does not prolong the session, since nobody has done anything."""
+    """Return a string that changes when the phone has uploaded a picture. The kiosk's page polls it. This does not
+    prolong the session, since nobody has done anything."""
     ticket = await _ticket_of(page)
     visitor = await page.request.app.state.web_sessions.of_open_pages.visitor(ticket.session, KIOSK_PLACE.client)
     if visitor is None:

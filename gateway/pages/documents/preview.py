@@ -1,4 +1,4 @@
-"""Shows documents as pictures: a photo as it is, and a PDF page by page. Whoever may download a file may see it
+"""Previews documents as pictures: a photo as it is, and a PDF page by page. Whoever may download a file may see it
 here."""
 
 from __future__ import annotations
@@ -25,10 +25,11 @@ router = APIRouter(prefix="/documents")
 WIDTH: Final = 1_400
 """The width of a PDF's page in pixels. The page stays sharp when it is enlarged."""
 MOST_PAGES: Final = 100
-"""The most pages of a file that are shown at once, or parts of long pages. To see more, people download the file."""
+"""The maximum number of pages of a file that are shown at once, or parts of long pages. To see more, people download
+the file."""
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
-# several people may use one computer, so its browser must not keep documents. The gateway remembers what it has drawn
+# several people may use one computer, so its browser must not cache documents. The gateway caches what it has rendered
 _NOT_KEPT: Final = {"Cache-Control": "no-store"}
 
 
@@ -64,7 +65,7 @@ async def show_thumbnail(page: ThisPage, file: str) -> Response:
 
 
 async def _drawn(page: Page, found: dict[str, Any], sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
-    """Answer with a picture that is drawn from a file: the page `sheet` of a PDF, or a small picture if `sheet` is
+    """Respond with a picture that is rendered from a file: the page `sheet` of a PDF, or a thumbnail if `sheet` is
     0."""
     store = _store_of(page)
     made: MadePictures = page.request.app.state.made_pictures

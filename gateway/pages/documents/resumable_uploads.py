@@ -1,5 +1,5 @@
-"""Resumable uploads by the pages' scripts. They use the protocol of `gateway.api.documents.resumable_uploads`, with the
-visitor's session."""
+"""Resumable uploads (tus) by the pages' scripts. They use the protocol of `gateway.api.documents.resumable_uploads`,
+with the visitor's session."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Shows officers the texts of ratings and messages in which many people say the same. Each writer sees in their access
-log that their text was read."""
+"""Common topics: shows officers the texts of ratings and messages in which many people say the same. Each writer sees
+in their access log that their text was read."""
 
 from __future__ import annotations
 

@@ -27,7 +27,7 @@ KINDS: Final = ("question", "help", "complaint", "report", "suggestion", "praise
 FIELDS: Final = ("kind", "text", "department", "case", "address", "latitude", "longitude", "public", "key")
 EMPTY: Final[Mapping[str, str]] = MappingProxyType(dict.fromkeys(FIELDS, ""))
 FIELD_OF: Final = {"/place/point": "address", "/place/address": "address"}
-"""The form's field for some faults, by the pointer of the fault. For any other fault, the field has the same name as
+"""The form's field for some errors, by the pointer of the error. For any other error, the field has the same name as
 the pointer."""
 
 
@@ -38,7 +38,7 @@ async def show_form(page: ThisPage, case: InAddress = "", kind: str = "", text: 
     if page.acting:
         # a message is the writer's own opinion or question, so nobody writes it for somebody else
         raise NotPermitted("write_message")
-    # the form contains the message's key, so that sending the form twice writes one message
+    # the form contains the message's idempotency key, so that sending the form twice writes one message
     return await _show(
         page,
         {**EMPTY, "kind": kind if kind in KINDS else KINDS[0], "text": text, "case": case, "key": str(uuid.uuid4())},

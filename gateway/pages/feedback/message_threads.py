@@ -47,7 +47,7 @@ async def list_work(
     page: ThisPage, shown: Annotated[str, Query(max_length=20)] = SHOWN[0], cursor: Cursor = None
 ) -> Response:
     chosen = shown if shown in SHOWN else SHOWN[0]
-    # load the list without texts: reading a text is recorded, and the writer is told
+    # load the list without texts: reading a text is recorded, and the writer is notified
     found = await page.call(rating.list_message_work, chosen, cursor, A_PAGE, page.signed_in.name)
     return page.render("feedback/work_messages.html", found=found, shown=chosen, filters=SHOWN)
 
@@ -80,8 +80,8 @@ async def _show(
     posted: FormData | None = None,
     pictures: Sequence[str] = (),
 ) -> Response:
-    """Answer with the page of a message. Staff get the page for answering it, and its writer the page for reading the
-    answer. This does not depend on the address, since officers write messages, too."""
+    """Respond with the page of a message. Staff get the page for answering it, and its writer the page for reading the
+    answer. This does not depend on the URL, since officers write messages, too."""
     message: dict[str, Any] = await page.call(rating.get_message, message_id)
     is_work = "merged" in message
     choices = await _choices(page, message) if is_work else {"texts": (), "departments": ()}

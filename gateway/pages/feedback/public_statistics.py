@@ -1,4 +1,5 @@
-"""Public figures about ratings: a page, a file for spreadsheets, and the report of a month. Nobody has to sign in."""
+"""Public statistics about ratings: a page, a file for spreadsheets, and the report of a month. Nobody has to sign
+in."""
 
 from __future__ import annotations
 
@@ -24,13 +25,13 @@ from gateway.web.page import Page, ThisPage
 router = APIRouter()
 
 _SECONDS: Final = 60
-"""How many seconds browsers and proxies may keep a file with figures."""
+"""How many seconds browsers and proxies may cache a file with statistics."""
 
 
 @dataclass(frozen=True, slots=True)
 class Looked:
-    """The filters for the figures, as the query of the page's address has them. They have the same names as the fields
-    of the form."""
+    """The filters for the statistics, from the page's query string. They have the same names as the fields of the
+    form."""
 
     department: str = ""
     region: str = ""
@@ -114,7 +115,8 @@ async def download_report(page: ThisPage, month: Annotated[str, Query(min_length
 
 
 def _worded(fault: Fault, figures: Figures, page: Page) -> str:
-    """Return a sentence about an invalid filter. It has the names of departments and so on in place of their codes."""
+    """Return an error message about an invalid filter. It has the names of departments and so on in place of their
+    codes."""
     value = fault["value"]
     if isinstance(value, list):
         value = [figures.name(f"{fault['pointer'].strip('/')}s", code, page.say) for code in value]
@@ -122,8 +124,8 @@ def _worded(fault: Fault, figures: Figures, page: Page) -> str:
 
 
 def _refused(page: Page, looked: Looked, figures: Figures) -> Response:
-    """Answer a request for a file whose filters are invalid. A browser is redirected to the page of the figures, which
-    says what to do. A program gets a problem (RFC 9457)."""
+    """Respond to a request for a file whose filters are invalid. A browser is redirected to the page of the statistics,
+    which says what to do. An API client gets a problem (RFC 9457)."""
     if "text/html" in page.request.headers.get("accept", ""):
         return RedirectResponse(f"/figures/?{urlencode(looked.asked)}", 303)
     raise InvalidInput(figures.counted["faults"])

@@ -1,4 +1,5 @@
-"""Places where people are served without a case: officers print posters for them, and visitors rate their visit."""
+"""Venues (called "places" in URLs and RPCs) where people are served without a case: officers print posters for them,
+and visitors rate their visit."""
 
 from __future__ import annotations
 
@@ -77,7 +78,7 @@ async def _list(
 
 @router.get("/department/places/{place:code}")
 async def show_poster(page: ThisPage, place: str) -> Response:
-    """Show the poster for the wall of a place. It has a QR code for the rating, and the same address as text."""
+    """Show the poster for the wall of a venue. It has a QR code for the rating, and the same URL as text."""
     _ = page.signed_in
     shown = await page.rpc.call(rating.get_place, place)
     address = f"{page.request.app.state.settings.base_url}/rate/places/{place}"
@@ -104,7 +105,7 @@ async def ask_before_removing(page: ThisPage, place: str) -> Response:
 @router.post("/department/places/{place:code}/remove")
 async def remove_place(page: ThisPage, place: str) -> Response:
     with suppress(NotFound):
-        # the place may already be gone, if the button was pressed twice
+        # the venue may already be gone, if the button was pressed twice
         await page.call_as_oneself(rating.remove_place, place)
     return RedirectResponse("/department/places", 303)
 
@@ -172,7 +173,7 @@ async def rate_visit(page: ThisPage, place: str) -> Response:
     if typed.fault or typed.picture_fault:
         return _form(page, await page.rpc.call(rating.get_place, place), typed)
     origin, browser = origin_of(page), secrets.token_urlsafe(16)
-    # a browser without the cookie gets a new one with the answer. It should have got one with the form
+    # a browser without the cookie gets a new one with the response. It should have got one with the form
     unknown = {"browser": browser, "is_new": True}
     try:
         given = await page.rpc.call(

@@ -1,5 +1,5 @@
-"""Rectifications, which follow bad ratings: the worklist of a department, the page of each one, and what the citizen is
-told and asked."""
+"""Rectifications, which follow bad ratings: the worklist of a department, the page of each one, and the page on which
+the citizen reads the reply and responds."""
 
 from __future__ import annotations
 
@@ -44,8 +44,8 @@ async def list_rectifications(
 
 
 async def names_of(page: Page, rows: list[dict[str, Any]]) -> dict[str, Any]:
-    """Return the names of the items in these rectifications, by their codes. This takes one call for all departments,
-    so a name may be missing. The page then shows the code."""
+    """Return the names of the items in these rectifications, by their codes. This takes one RPC for all departments, so
+    a name may be missing. The page then shows the code."""
     departments = tuple(sorted({row["department"] for row in rows}))
     if not departments:
         return {}

@@ -1,7 +1,7 @@
-"""The staff's lists of ratings and messages as Excel workbooks.
+"""Excel exports (XLSX) of the staff's lists of ratings and messages.
 
-Each makes the call of its page, and has no more in it than the page. So the same people may read it, and the same looks
-are logged.
+Each makes the same RPC as its page, and contains no more than the page. So the same people may read it, and the same
+data accesses are logged.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Saves answers while somebody is typing. The script of a page with questions sends each change."""
+"""Autosave: saves answers while somebody is typing. The script of a page with questions sends each change."""
 
 from __future__ import annotations
 
@@ -78,8 +78,8 @@ async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], post
 async def save_draft(
     page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData, base: int | None = None
 ) -> dict[str, Any]:
-    """Save answers of a posted form in a draft, and return the answer of `cases`. `base` is the revision that the form
-    showed, if the form itself cannot name it."""
+    """Save answers of a posted form in a draft, and return the response of `cases`. `base` is the revision that the
+    form showed, if the form itself cannot name it."""
     known = revision_in(posted) if base is None else base
     saved: dict[str, Any] = await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
     return saved
@@ -101,7 +101,7 @@ def save_in(posted: FormData) -> dict[str, Any]:
 
 async def save_whole(page: Page, draft: str, posted: FormData) -> Response:
     """Save all answers of a form. Only pages that were opened before an upgrade still send the whole form to this
-    address."""
+    URL."""
     item = await item_of(page, draft, posted)
     typed = FilledForm.posted(item, posted, page.say).content
     await save_draft(page, draft, item["code"], typed, posted)
@@ -109,7 +109,7 @@ async def save_whole(page: Page, draft: str, posted: FormData) -> Response:
 
 
 def _refuse_script(page: Page, said: str, status: int) -> Response:
-    """Answer a script whose changes could not be saved. It gets a text for the visitor, and a link to the page of
+    """Respond to a script whose changes could not be saved. It gets a text for the visitor, and a link to the page of
     cases, which has more about it. People who must first sign in get no link."""
     link = None if status == 401 else {"address": f"{page.place.base}/cases", "name": page.say("draft.to-the-cases")}
     return JSONResponse({"said": page.say(said), "page": link}, status)

@@ -69,7 +69,7 @@ def _show(page: Page, start: Start, *, status: int = 200, fault: str = "") -> Re
         offers=offers(start.item, page.say),
         drafts=start.drafts,
         existing=start.existing,
-        # the page contains the draft's id, so that pressing the button twice begins one draft
+        # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
         key=str(uuid.uuid4()),
         fault=fault,
     )

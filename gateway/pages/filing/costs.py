@@ -34,8 +34,8 @@ class Costs:
 
 
 def costs_in(found: Mapping[str, Any], say: Catalogue) -> Costs | None:
-    """Return the costs of a draft. `found` is the answer of `cases.get_draft`. During an upgrade, an older `cases` does
-    not send them."""
+    """Return the costs of a draft. `found` is the response of `cases.get_draft`. During an upgrade, an older `cases`
+    does not send them."""
     every = found.get("costs")
     if not every:
         return None
@@ -73,8 +73,8 @@ def _in_words(fee: Mapping[str, Any] | None, say: Catalogue) -> str:
 
 
 def _sum(fees: Sequence[Mapping[str, Any] | None], say: Catalogue) -> str:
-    """Return the sum of the fees in words, separately for each period that they are paid for. Return an empty text if a
-    fee names no period, or if no fee is known."""
+    """Return the sum of the fees in words, separately for each period that they are paid for. Return an empty string if
+    a fee names no period, or if no fee is known."""
     sums: dict[str, Decimal] = {}
     for fee in fees:
         if fee is not None:

@@ -21,8 +21,8 @@ Token = Annotated[str, Query(max_length=200)]
 # this route must come before those of single drafts, which would take `go-on` for an id
 @router.get("/go-on")
 async def show_going_on(page: ThisPage, token: Token = "") -> Response:
-    """Show the page that the QR code opens. Only the button on this page uses the code in its address. Browsers also
-    load links that nobody has opened, and these must not use it up."""
+    """Show the page that the QR code opens. Only the button on this page uses the code in its URL. Browsers also
+    prefetch links that nobody has opened, and these must not use it up."""
     _ = page.signed_in
     try:
         found = await page.call(cases.get_handover, token)
@@ -73,8 +73,8 @@ async def ask_before_deleting(page: ThisPage, draft: str) -> Response:
 
 @router.get("/{draft:code}/renew")
 async def return_to_draft(page: ThisPage, draft: str) -> Response:
-    """Redirect to the draft. This address is only meant for posts. Browsers also open it with GET if somebody reloads
-    the page that answered a post, or reads that page in another language."""
+    """Redirect to the draft. This URL is only meant for POST requests. Browsers also open it with GET if somebody
+    reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(f"{page.place.base}/drafts/{draft}", 303)
 
 

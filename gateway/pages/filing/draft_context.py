@@ -24,17 +24,18 @@ not need any."""
 TO_DO: Final = (NOT_BEGUN, UNDER_WAY, WRONG)
 
 MOST_ON_ONE_PAGE: Final = 10
-"""The most questions of a form that are all on one page. A longer form has a page for each group of questions. What the
-account usually knows does not count (`x-known`), because nobody has to type it."""
+"""The maximum number of questions of a form that are all on one page. A longer form has a page for each group of
+questions. What the account usually knows does not count (`x-known`), because nobody has to type it."""
 MOST_PAPERS_AT_LAST: Final = 4
-"""The most documents that are handed in on the last page. If there are more, they have a page of their own before
-it."""
+"""The maximum number of documents that are handed in on the last page. If there are more, they have a page of their own
+before it."""
 MOST_STEPS: Final = 5
-"""The most steps of an application without a list of them. With fewer steps, each one simply leads to the next."""
+"""The maximum number of steps of an application without a list of them. With fewer steps, each one simply leads to the
+next."""
 
 ALL: Final = "all"
-"""Used in an address in place of a group's number, for the page with all questions of the form. Clerks open this page
-to type what a citizen says."""
+"""Used in a URL in place of a group's number, for the page with all questions of the form. Clerks open this page to
+type what a citizen says."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +47,7 @@ class Task:
 
 @dataclass(frozen=True)
 class Opened:
-    """A draft with its form, documents and steps, as the pages for filing need it. `found` is the answer of
+    """A draft with its form, documents and steps, as the pages for filing need it. `found` is the response of
     `cases.get_draft`."""
 
     page: Page
@@ -80,7 +81,7 @@ class Opened:
 
     @property
     def shown_form(self) -> FilledForm:
-        """The form for people on their own device. It shows no fault for a date that is too early to apply, because
+        """The form for people on their own device. It shows no error for a date that is too early to apply, because
         they can ask for a reminder. The states of the tasks still use `form`, since such an application cannot be filed
         yet."""
         return self.without_early_days(self.form)
@@ -109,7 +110,7 @@ class Opened:
 
     @cached_property
     def steps(self) -> list[str]:
-        """The addresses of all pages of the application, in their order."""
+        """The URLs of all pages of the application, in their order."""
         questions = dict.fromkeys(task.address for task in self.groups.values())
         papers = [] if self.are_papers_at_last else [f"{self.address}/documents"]
         return [*questions, *papers, f"{self.address}/check"]
@@ -120,21 +121,21 @@ class Opened:
         return not self.page.place.is_own_device or len(self.steps) > MOST_STEPS
 
     def step_of(self, address: str) -> tuple[int, int] | None:
-        """Return which step the page at this address is, and how many steps there are. Return `None` if the application
-        has a list of steps, which replaces these numbers."""
+        """Return which step the page at this URL is, and how many steps there are. Return `None` if the application has
+        a list of steps, which replaces these numbers."""
         return None if self.has_list or address not in self.steps else (self.steps.index(address) + 1, len(self.steps))
 
     def before(self, address: str) -> str:
-        """Return the address of the step before this page, or of the list of steps. Before the first step, it is the
-        page of the item."""
+        """Return the URL of the step before this page, or of the list of steps. Before the first step, it is the page
+        of the item."""
         if self.has_list:
             return self.address
         at = self.steps.index(address) if address in self.steps else len(self.steps) - 1
         return self.steps[at - 1] if at else f"{self.page.place.base}/items/{self.item['code']}"
 
     def question_at(self, name: str) -> str:
-        """Return the address of a kiosk's page for a question. In the field's name, underscores become hyphens. Names
-        of fields have no hyphens, so this can be reversed."""
+        """Return the URL of a kiosk's page for a question. In the field's name, underscores become hyphens. Names of
+        fields have no hyphens, so this can be reversed."""
         return f"{self.address}/questions/{name.replace('_', '-')}"
 
     @cached_property

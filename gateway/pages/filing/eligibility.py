@@ -1,4 +1,4 @@
-"""Tells people before they begin a form whether they can already apply, and what to do if not.
+"""Eligibility check: tells people before they begin a form whether they can already apply, and what to do if not.
 
 This is only advice. `cases` checks the conditions with known data and with the dates that this page asks for, but the
 department decides.
@@ -44,7 +44,7 @@ class Start:
 
     @property
     def faults(self) -> list[tuple[str, str]]:
-        """Return the faults in the typed dates, each with a link to its field."""
+        """Return the errors in the typed dates, each with a link to its field."""
         return [(f"#{field.name}", field.fault) for field in self.questions if field.fault]
 
     @property

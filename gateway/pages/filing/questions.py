@@ -49,9 +49,9 @@ def show_first(
 ) -> Response:
     """Show the first questions before there is a draft, so that people who only look around leave no data.
 
-    `known` is the answer of `cases.get_known_answers`. `existing` is what the person has of this service already.
+    `known` is the response of `cases.get_known_answers`. `existing` is what the person has of this service already.
     """
-    # the page contains the draft's id, so that pressing the button twice begins one draft
+    # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
     opened = _without_draft(page, item, str(uuid.uuid4()), known["answers"])
     opened.draft["sources"] = known["sources"]
     opened.found["existing"] = existing
@@ -129,7 +129,7 @@ def changes_in(posted: FormData, item: dict[str, Any], typed: FilledForm) -> dic
 
 
 def _go_on(opened: Opened, group: str, posted: FormData) -> Response:
-    """Redirect to the next page. If answers on this page are missing, wrong or odd, show it again and say which
+    """Redirect to the next page. If answers on this page are missing, wrong or implausible, show it again and say which
     ones."""
     form = opened.form.page_of(numbers_of(group, opened.form)).asking_about(posted)
     if more := form.without_gaps().newly_asked(posted):

@@ -1,5 +1,5 @@
-"""The short way to file. The applicant types only what registers need to find the documents, checks the registers'
-answers, and files.
+"""Quick filing, the short way to file (`confirmation` in URLs and RPCs). The applicant types only what registers need
+to find the documents, checks the registers' answers, and files.
 
 An item offers this if it has `confirmation` (docs/editors/service-items.md). The result is a draft like any other.
 People who lack the number that registers need, or who have much to change, continue with the draft's questions.
@@ -38,8 +38,8 @@ BY_HAND: Final = "by-hand"
 """The parameter with which people choose to answer all questions themselves, without registers."""
 
 WAITS: Final = (0.2, 0.2, 0.3, 0.4, 0.6, 0.8, 1.0, 1.5)
-"""The pauses, in seconds, between the checks whether the registers have answered. If a register takes longer than all
-of them, people wait on a page of its own."""
+"""The pauses, in seconds, between the polls for the registers' responses. If a register takes longer than all of them,
+people wait on a page of its own."""
 
 _ASKED: Final = "asked"
 _IN_VAIN: Final = ("not-found", "needs-citizen", "declined")
@@ -63,11 +63,11 @@ def show_beginning(
     told: str = "",
     status: int = 200,
 ) -> Response:
-    """Answer with the first page of the short way. It asks for what registers need in order to find the documents, and
+    """Respond with the first page of the short way. It asks for what registers need in order to find the documents, and
     for the consent to ask them.
 
-    `faults` says what is wrong with the typed answers, by the names of the fields. `told` is a fault that belongs to no
-    field.
+    `faults` says what is wrong with the typed answers, by the names of the fields. `message` is an error that belongs
+    to no field.
     """
     item, wrong = start.item, faults or {}
     fields = [
@@ -285,7 +285,7 @@ async def _changed(page: Page, draft: str) -> Response:
 async def _file_if_plausible(
     page: Page, draft: str, item: dict[str, Any], posted: FormData, saved: dict[str, Any]
 ) -> Response:
-    """File the draft, or ask first about answers that cannot be true. `saved` is the answer of `cases.save_draft`."""
+    """File the draft, or ask first about answers that cannot be true. `saved` is the response of `cases.save_draft`."""
     if FilledForm.filled(item, saved["form"], page.say).asking_about(posted).has_faults:
         opened = await open_draft(page, draft)
         return _page(page, opened, opened.form.asking_about(posted), status=422)

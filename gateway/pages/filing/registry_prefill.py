@@ -1,4 +1,4 @@
-"""Fills in a draft from registers. The applicant consents, waits a moment, checks the answers, and copies them to the
+"""Prefills a draft from registers. The applicant consents, waits a moment, checks the answers, and copies them to the
 form."""
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/drafts")
 
 SECONDS: Final = 2
-"""After how many seconds the page reloads itself while it waits for a register's answer."""
+"""After how many seconds the page reloads itself while it waits for a register's response."""
 MOST_LOOKS: Final = 15
 """How often the page reloads itself while it waits for a register. After that, it tells the applicant to continue
 without waiting."""
@@ -55,7 +55,7 @@ async def act_on_register(page: ThisPage, draft: str, document: str) -> Response
             return await _ask(page, draft, document, posted)
         await page.call(cases.decide_for_draft, draft, document, act)
     except ActionNotAllowed:
-        # while the page was open, the answer has arrived, or the applicant has already decided about it
+        # while the page was open, the response has arrived, or the applicant has already decided about it
         return RedirectResponse(_address(page, draft, document, late=1), 303)
     there = f"{page.place.base}/drafts/{draft}" if act == "use" else _address(page, draft, document)
     return RedirectResponse(there, 303)
@@ -67,8 +67,8 @@ async def return_to_registers(page: ThisPage, draft: str, document: str) -> Resp
 
 
 async def _ask(page: Page, draft: str, document: str, posted: FormData) -> Response:
-    """Send a request to a register, with the answers that were typed on the page. If the answers have faults, show the
-    page again with each fault at its field."""
+    """Send a request to a register, with the answers that were typed on the page. If the answers have errors, show the
+    page again with each error at its field."""
     id_number = await id_number_of(page.rpc, page.actor)
     typed = {name: text_in(posted, name)[:MOST_TYPED] or None for name in posted}
     typed |= {str(name): id_number for name in posted.getlist(OWN)}
@@ -91,7 +91,7 @@ def _page(
     faults: Sequence[Fault] = (),
     status: int = 200,
 ) -> Response:
-    """Answer with the page for one document that a register can supply. The page links to the other documents, so that
+    """Respond with the page for one document that a register can supply. The page links to the other documents, so that
     no question is there twice."""
     registers = found["registers"]
     first = next((each for each in registers if each["status"] != "used"), registers[0] if registers else None)
@@ -163,5 +163,5 @@ def _differing(register: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]
 
 
 def _address(page: Page, draft: str, document: str, **more: Any) -> str:
-    """Return the address of the page for one document. It only contains codes, and never personal data."""
+    """Return the URL of the page for one document. It only contains codes, and never personal data."""
     return f"{page.place.base}/drafts/{draft}/registers?{urlencode({'document': document} | more)}"

@@ -1,5 +1,5 @@
-"""The last page of an application: the documents, all answers, the consents and declarations, and the only button that
-files it.
+"""The review page, the last page of an application: the documents, all answers, the consents and declarations, and the
+only button that files it.
 
 Answers can be changed here. Every button first saves what was typed and chosen on the page.
 """
@@ -59,7 +59,7 @@ certificate that is renewed."""
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """An answer as a kiosk lists it on the last page. `address` leads to the page of its question."""
+    """An answer as a kiosk lists it on the last page, with the URL of the page of its question."""
 
     label: str
     text: str
@@ -134,8 +134,8 @@ async def submit(page: ThisPage, draft: str) -> Response:
 async def _ask_first(
     page: Page, draft: str, item: dict[str, Any], answers: dict[str, Any], posted: FormData
 ) -> Response | None:
-    """Return the page again if a file was refused, or if it has not warned of an odd answer yet. `answers` is empty if
-    the page has changed none."""
+    """Return the page again if a file was refused, or if it has not warned of an implausible answer yet. `answers` is
+    empty if the page has changed none."""
     other_person: dict[str, tuple[str, str]] = {}
     if page.place is VISIT_PLACE:
         # the draft is gone if the button was pressed twice
@@ -242,9 +242,9 @@ async def _page(
     posted: FormData | None = None,
     other_person: Mapping[str, tuple[str, str]] | None = None,
 ) -> Response:
-    """Answer with the last page of an application. If the filing was refused, the page shows its `faults`, and
+    """Respond with the last page of an application. If the filing was refused, the page shows its `faults`, and
     otherwise what is still missing in the draft. After `AnsweredTwice`, it shows what this person has typed, and beside
-    it what somebody else has saved. If `posted` is given, the page also warns of odd answers."""
+    it what somebody else has saved. If `posted` is given, the page also warns of implausible answers."""
     item, found, say = opened.item, opened.found["documents"], page.say
     at, others = faults_at(faults or [], item, page)
     form = opened.form_with(others) if faults else opened.form
@@ -326,8 +326,8 @@ def _answers(opened: Opened, form: FilledForm) -> dict[str, list[Answer]]:
 def _lacking(
     opened: Opened, at_fields: list[tuple[str, str, str]], documents: list[dict[str, Any]]
 ) -> list[tuple[str, str]]:
-    """Return everything that is wrong or missing in the application. Each entry has a sentence, and the address at
-    which people can correct it."""
+    """Return everything that is wrong or missing in the application. Each entry has a message, and the URL at which
+    people can correct it."""
     say = opened.page.say
     papers = "" if opened.are_papers_at_last else f"{opened.address}/documents"
     at_documents = [(f"{papers}#document-{each['code']}", each["name"], each["fault"]) for each in documents]
@@ -340,6 +340,6 @@ def _lacking(
 
 @router.get("/{draft:code}/submit")
 async def return_to_answers(page: ThisPage, draft: str) -> Response:
-    """Redirect to the last page of the application. This address is only meant for posts. Browsers also open it with
-    GET if somebody reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the last page of the application. This URL is only meant for POST requests. Browsers also open it
+    with GET if somebody reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(f"{address_of(page, draft)}/check", 303)

@@ -1,4 +1,4 @@
-"""The page of a draft: how long it is kept, how to continue on another device, and for a long form the list of steps.
+"""The page of a draft: how long it is stored, how to continue on another device, and for a long form the list of steps.
 
 A short form has no such page: people who come back are led to the place where they were.
 """
@@ -54,7 +54,7 @@ def _labels(item: dict[str, Any], names: list[str], page: Page) -> list[str]:
 
 
 def _left_over(item: dict[str, Any], draft: dict[str, Any], page: Page) -> list[tuple[str, str]]:
-    """Return answers that were typed into an older version of the form, and for which the present version has no place.
+    """Return answers that were typed into an older version of the form, and for which the present version has no field.
     Each has a label: the title of the field with the same name if there still is one, and otherwise the name itself."""
     left: dict[str, Any] = draft["left_over"]
     labels = _labels(item, list(left), page)

@@ -15,8 +15,8 @@ from gateway.web.page import Page
 def doubts_of_number(
     page: Page, item: Mapping[str, Any], answers: Mapping[str, Any], account: Mapping[str, Any] | None
 ) -> dict[str, tuple[str, str]]:
-    """Return a warning, in the form of `doubts_in`, if the applicant's ID number in the form is not one of the
-    `account`. The clerk may still file it: the visitor may have a document that the account does not know."""
+    """Return a plausibility warning, in the form of `doubts_in`, if the applicant's ID number in the form is not one of
+    the `account`. The clerk may still file it: the visitor may have a document that the account does not know."""
     own = {number for _, number in (account or {}).get("documents", ())}
     if page.place is not VISIT_PLACE or not own:
         return {}

@@ -1,5 +1,5 @@
-"""Finds out which fields of a form are shown and required with certain answers. Only `cases` decides whether a form is
-valid."""
+"""Conditional fields: finds out which fields of a form are shown and required with certain answers. Only `cases`
+decides whether a form is valid."""
 
 from __future__ import annotations
 

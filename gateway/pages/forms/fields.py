@@ -1,4 +1,4 @@
-"""Makes the fields of a form from its JSON Schema: the control of each field, its value, and how to read what was
+"""Builds the fields of a form from its JSON Schema: the control of each field, its value, and how to parse what was
 typed."""
 
 from __future__ import annotations
@@ -70,10 +70,10 @@ class Field:
     """A text that says where the answer came from, such as a register. It is empty if somebody has typed the answer."""
 
     doubt: str = ""
-    """A text that says why the answer cannot be true (`gateway.pages.forms.plausibility`). Nothing is refused because
-    of it."""
+    """A plausibility warning that says why the answer cannot be true (`gateway.pages.forms.plausibility`). Nothing is
+    refused because of it."""
     doubt_mark: str = ""
-    """What the form posts to say that its reader has seen the doubt."""
+    """The checksum that the form posts to say that its reader has seen the warning."""
 
     @property
     def has_answer(self) -> bool:

@@ -1,5 +1,5 @@
-"""The form of a service item on a page: made from its JSON Schema and layout, read when it is posted, and shown again
-with its faults.
+"""The form of a service item on a page: built from its JSON Schema and layout, parsed when it is posted, and shown
+again with its validation errors.
 
 The schema has the texts in three languages, in keywords of our own: `x-title`, `x-hint` and `x-labels`. `layout` is a
 list of sections, `{"title", "fields"}`. Only `cases` decides whether a form is valid.
@@ -28,7 +28,7 @@ have this name."""
 @dataclass(frozen=True, slots=True)
 class FilledForm:
     """A form of a service item with its answers, ready for a page. `content` has the answers in the types that the
-    services take. `other_faults` are faults that do not belong to a field of the page."""
+    services take. `other_faults` are errors that do not belong to a field of the page."""
 
     sections: tuple[Section, ...]
     content: dict[str, Any]
@@ -121,7 +121,8 @@ class FilledForm:
         )
 
     def also_doubting(self, doubts: Mapping[str, tuple[str, str]]) -> FilledForm:
-        """Return the form with more doubts, which the answers alone do not show, in the form of `doubts_in`."""
+        """Return the form with more plausibility warnings, which the answers alone do not show, in the form of
+        `doubts_in`."""
 
         def doubted(field: Field) -> Field:
             if field.name not in doubts:
@@ -132,8 +133,8 @@ class FilledForm:
         return self._with_each(doubted) if doubts else self
 
     def asking_about(self, posted: Any) -> FilledForm:
-        """Return the form with a warning, shown as a fault, at each odd answer that the posted page had not warned of
-        yet. Whoever posts the page again confirms these answers."""
+        """Return the form with a warning, shown as an error, at each implausible answer that the posted page had not
+        warned of yet. Whoever posts the page again confirms these answers."""
         told = {*posted.getlist(TOLD)}
         return self._with_each(
             lambda field: (
@@ -144,8 +145,8 @@ class FilledForm:
         )
 
     def with_faults(self, faults: list[Fault], documents: Mapping[str, str] | None = None) -> FilledForm:
-        """Return the form with a sentence for each fault, which the page shows at its field. `documents` has the names
-        of documents, by their codes, for faults about missing ones."""
+        """Return the form with a message for each error, which the page shows at its field. `documents` has the names
+        of documents, by their codes, for errors about missing ones."""
         at_fields = {_field_of(fault): fault for fault in reversed(faults)}
         names = {field.name for section in self.sections for field in section.fields}
         others = tuple(self._told(fault, documents or {}) for fault in faults if _field_of(fault) not in names)
@@ -174,7 +175,7 @@ class FilledForm:
         return self._with_each(lambda field: field if field.is_asked else replace(field, value=""))
 
     def without_early_days(self, item: Mapping[str, Any], hindrances: Sequence[Mapping[str, Any]]) -> FilledForm:
-        """Return the form without the faults of dates that only make it too early to apply. This is for items that
+        """Return the form without the errors of dates that only make it too early to apply. This is for items that
         people can apply for some months after a date, such as the day of moving in. The page says from when they can
         apply, and offers a reminder."""
         waiting = {each["field"] for each in hindrances if each["reason"] == "too-early"}
@@ -182,7 +183,7 @@ class FilledForm:
         return self._with_each(lambda field: replace(field, fault="") if field.name in days else field)
 
     def without_gaps(self) -> FilledForm:
-        """Return the form without the faults and doubts that say that an answer is missing."""
+        """Return the form without the errors and warnings that say that an answer is missing."""
         return self._with_each(
             lambda field: field if field.has_answer else replace(field, fault="", doubt="", doubt_mark="")
         )
@@ -292,6 +293,6 @@ def _on_page(field: Field, elsewhere: Mapping[str, Field]) -> Field | None:
 
 
 def _field_of(fault: Fault) -> str:
-    """Return the name of the form's field to which a fault belongs. Its pointer is, for example, `/form/full_name`."""
+    """Return the name of the form's field to which an error belongs. Its pointer is, for example, `/form/full_name`."""
     name = fault["pointer"].removeprefix("/form").removeprefix("/").partition("/")[0]
     return name.replace("~1", "/").replace("~0", "~")

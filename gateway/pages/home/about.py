@@ -29,8 +29,8 @@ LINKS: Final = {
     "without": ("/account/mandates", "mandates.title"),
     "ask": ("/messages/new", "message.new"),
 }
-"""For the sections of the page about help, the page on which people do what the section tells: its address, and the key
-of its name."""
+"""For the sections of the page about help, the page on which people do what the section describes: its path, and the
+key of its name."""
 
 
 @router.get("/help")

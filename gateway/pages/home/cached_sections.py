@@ -1,5 +1,5 @@
-"""The part of the home page that is the same for everybody, such as the tiles for life events. It is rendered once for
-each language and place."""
+"""A fragment cache for the part of the home page that is the same for everybody, such as the tiles for life events. It
+is rendered once for each language and channel."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MOST_POPULAR: Final = 3
 
 @dataclass(frozen=True, slots=True)
 class Guide:
-    """The HTML of the part of the home page that is the same for everybody. `said` is the answer of `cases.get_guide`
+    """The HTML of the part of the home page that is the same for everybody. `said` is the response of `cases.get_guide`
     from which it was made."""
 
     said: dict[str, Any]
@@ -48,10 +48,10 @@ def written(said: dict[str, Any], say: Catalogue, base: str, *, is_signed_in: bo
 
 
 def _tile(turn: dict[str, Any], *, is_signed_in: bool) -> dict[str, Any]:
-    """Return the data for the tile of a life event, with the address to which it leads: its only service, the joint
-    item that includes all others, or the list of its services."""
+    """Return the data for the tile of a life event, with the URL to which it leads: its only service, the joint item
+    that includes all others, or the list of its services."""
     first, total = turn["items"][0], turn["total"]
-    # during an upgrade, an older `cases` may answer
+    # during an upgrade, an older `cases` may respond
     is_joint = first.get("joint", False)
     if total > 1 and not is_joint:
         return {

@@ -1,4 +1,4 @@
-"""The home page: what the visitor has to do, and ways to find a service. With a search in its address, it lists the
+"""The home page: what the visitor has to do, and ways to find a service. With a search in its URL, it lists the
 results."""
 
 from __future__ import annotations
@@ -28,15 +28,14 @@ router = APIRouter()
 ITEMS_A_PAGE = 20
 AUDIENCES = ("individual", "organisation")
 SEARCHING = ("q", "department", "kind", "audience", "online", "theme", "cursor")
-"""The parameters of a search. If the address has any of them, the home page lists items. An empty `q` lists all
-items."""
+"""The parameters of a search. If the URL has any of them, the home page lists items. An empty `q` lists all items."""
 
 Part = Annotated[str, Query(max_length=64)]
 
 
 @dataclass(frozen=True, slots=True)
 class Looked:
-    """A search for items, as the query of the page's address has it. Unknown values are ignored."""
+    """A search for items, from the page's query string. Unknown values are ignored."""
 
     is_search: bool
     q: str

@@ -1,5 +1,5 @@
-"""Draws the procedure of a service item as an SVG without scripts or styles: steps in rows, from the start at the top
-to the end.
+"""Draws the procedure of a service item as an SVG flowchart without scripts or styles: steps in rows, from the start at
+the top to the end.
 
 One unit is a pixel on a phone that is 375 pixels wide. Lines to the next row go straight down. Lines that go back run
 along the left edge, and lines that skip a row along the right one.
@@ -30,7 +30,8 @@ _NOT_FIRST: Final = "，。、；：？！）》」』,.;:?!)"
 
 @dataclass
 class Step:
-    """A step of the procedure, with its texts in words. `number` is its place in the picture, counted from the top."""
+    """A step of the procedure, with its texts in words. `number` is its position in the picture, counted from the
+    top."""
 
     code: str
     name: str

@@ -1,4 +1,4 @@
-"""Ends the session at a kiosk, with a button, or because nobody has touched a page for a while."""
+"""Ends the session at a kiosk, with a button, or because nobody has touched a page for a while (idle timeout)."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ the page."""
 def _is_counted(request: Request) -> bool:
     """Return whether a script on the page measures how long nobody has touched it.
 
-    Without scripts, the header `Refresh` opens this module's address after some time, even if somebody has just touched
-    the page. So if the script measures the time, that request must have no effect. It then gets an answer without
-    content, which keeps the browser on its page, with what was typed there (RFC 9110, section 15.3.5).
+    Without scripts, the header `Refresh` opens this module's URL after some time, even if somebody has just touched the
+    page. So if the script measures the time, that request must have no effect. It then gets a response without content,
+    which keeps the browser on its page, with what was typed there (RFC 9110, section 15.3.5).
     """
     return COUNTS in request.cookies
 
@@ -75,7 +75,7 @@ async def end(request: Request) -> Response:
     """End the session, and delete all data of this person from the kiosk's browser, including their language.
 
     The gateway does not ask `identity` first who it is. So the browser forgets the session even while `identity` is
-    away.
+    down.
     """
     state = request.app.state
     response = RedirectResponse(FIRST_PAGE, 303, {"Clear-Site-Data": '"storage"'})

@@ -1,6 +1,7 @@
-"""Signing in at the kiosk with a phone number, the code that is sent there, and the end of one's ID number.
+"""Signing in at the kiosk with a phone number, the one-time code (OTP) that is sent there, and the end of one's ID
+number.
 
-An encrypted cookie keeps the sign-in while it waits for the code. Identity's answers do not show whether a number has
+An encrypted cookie holds the sign-in while it waits for the code. Identity's responses do not show whether a number has
 an account.
 """
 

@@ -1,5 +1,5 @@
-"""Signing in at the kiosk with the phone's camera. People scan a QR code and allow the kiosk on their phone (RFC 8628),
-on the pages of `device`."""
+"""Signing in at the kiosk with the phone's camera. People scan a QR code and allow the kiosk on their phone (OAuth
+device flow, RFC 8628), on the pages of `device_approval`."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ async def start_waiting(page: ThisPage) -> Response:
 @router.get("/wait")
 async def wait(page: ThisPage) -> Response:
     """Show the QR code while the kiosk waits for the phone, and sign the person in as soon as they have allowed it
-    there. The page reloads itself every few seconds, so it needs no scripts. Each time, the provider is asked for the
+    there. The page reloads itself every few seconds, so it needs no scripts. Each time, the provider is polled for the
     result."""
     waiting = page.request.app.state.seal.open(page.cookies.read(page.request, KIOSK_WAIT))
     if waiting is None:
@@ -86,13 +86,13 @@ async def _sign_in(page: Page, tokens: dict[str, Any], waiting: dict[str, Any]) 
 
 
 def _onward(waiting: dict[str, Any]) -> str:
-    """Return the address of the page that the person chose before the sign-in. A cookie from before an upgrade does not
+    """Return the URL of the page that the person chose before the sign-in. A cookie from before an upgrade does not
     name one: then return the first page."""
     return str(waiting.get("next", FIRST_PAGE))
 
 
 async def _ask(page: Page, endpoint: str, form: dict[str, str]) -> dict[str, Any] | None:
-    """Send a request to an endpoint of the OAuth provider as the client `kiosk`. Return its answer, or `None` if that
+    """Send a request to an endpoint of the OAuth provider as the client `kiosk`. Return its response, or `None` if that
     is not JSON."""
     url = f"{page.request.app.state.settings.base_url}/oauth/{endpoint}"
     headers = {"Content-Type": "application/x-www-form-urlencoded"}

@@ -16,23 +16,23 @@ router = APIRouter(prefix="/kiosk")
 
 MAX_NAME: Final = 60
 CHOICES: Final = ("apply", "cases", "progress", "print")
-"""The names of the four buttons on the kiosk's home page. Each name is also the button's address below this page, and
-the name of its picture in `kiosk/start.html`."""
+"""The names of the four buttons on the kiosk's home page. Each name is also the button's path below this page, and the
+name of its picture in `kiosk.html`."""
 
 Words = Annotated[str, Query(max_length=200)]
 
 
 @router.get("")
 async def go_to_start() -> Response:
-    """Redirect people who type the address without the last slash: all pages of the kiosk are below it
+    """Redirect people who type the URL without the last slash: all pages of the kiosk are below it
     (`gateway.auth.channels`)."""
     return RedirectResponse(FIRST_PAGE, 303)
 
 
 @router.get("/")
 async def show_start(page: ThisPage, looked: index.LookedFor, place: Words = "") -> Response:
-    """Show the kiosk's home page. To give a kiosk its name, open this page once with the parameter `place` when setting
-    it up. The kiosk's browser then remembers the name."""
+    """Show the kiosk's home page. To give a kiosk its name, open this page once with the query `?place=<name>` when
+    setting it up. The kiosk's browser then remembers the name."""
     if looked.is_search and page.visitor:
         return await index.show_home(page, looked)
     response = page.render("kiosk/start.html", kiosk_name=name_of(page, place), choices=CHOICES)
@@ -42,7 +42,7 @@ async def show_start(page: ThisPage, looked: index.LookedFor, place: Words = "")
 
 
 def name_of(page: Page, place: str = "") -> str:
-    """Return the name of the kiosk that was set in its browser, or an empty text. Anybody at the kiosk can change it,
+    """Return the name of the kiosk that was set in its browser, or an empty string. Anybody at the kiosk can change it,
     so it proves nothing."""
     name = place or _from_cookie(page.cookies.read(page.request, KIOSK_NAME) or "")
     return name if _is_name(name) else ""

@@ -1,4 +1,4 @@
-"""Pictures in the forms of ratings and messages, and the address at which people see them."""
+"""Pictures in the forms of ratings and messages, and the URL at which people see them."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ router = APIRouter(prefix="/pictures")
 
 ACCEPTED: Final = "image/*"
 KEPT: Final = "picture"
-"""The name of the field with the ids of pictures that were already uploaded. If a form is shown again after a fault,
+"""The name of the field with the ids of pictures that were already uploaded. If a form is shown again after an error,
 the browser does not send the files again, but it sends these ids."""
 
 
 class FormWithPictures(NamedTuple):
-    """A posted form, with the ids of its pictures. `fault` says in words what is wrong with a picture, and is empty if
-    all were accepted."""
+    """A posted form, with the ids of its pictures and an error message about them, which is empty if all were
+    accepted."""
 
     fields: FormData
     pictures: list[str]
@@ -53,8 +53,8 @@ async def read_form(page: Page, actor: Actor | None) -> FormWithPictures:
         _ = page.signed_in
     found, fault = _kept(form.fields), ""
     while has_file:
-        # a browser sends an empty file if none was chosen. After a fault, read the rest: browsers only show the answer
-        # when they have sent everything
+        # a browser sends an empty file if none was chosen. After an error, read the rest: browsers only show the
+        # response when they have sent everything
         if form.file_name and not fault:
             fault = await _take(page, form, actor, found)
         has_file = await form.next_file()
@@ -83,6 +83,6 @@ def _kept(posted: FormData) -> list[str]:
 
 @router.get("/{matter:code}/{picture:uuid}")
 async def show_picture(page: ThisPage, matter: str, picture: UUID) -> Response:
-    """Answer with a picture. Whoever may read the rating or message that it belongs to may also see the picture."""
+    """Respond with a picture. Whoever may read the rating or message that it belongs to may also see the picture."""
     found: dict[str, Any] = await page.call(rating.get_picture, matter, str(picture))
     return await show(page.request.app.state.files.store, found, page.request, {})

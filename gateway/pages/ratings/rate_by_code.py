@@ -1,6 +1,6 @@
 """Rating a case without signing in, with its number and its code, and reading the answer to an anonymous rating.
 
-Links and QR codes have the code after a `#`. Browsers do not send that part of an address, so it is in no log. A script
+Links and QR codes have the code after a `#`. Browsers do not send that part of a URL, so it is in no log. A script
 fills it in.
 """
 

@@ -90,7 +90,8 @@ async def _rate(page: Page, number: str, sequence: int | None) -> Response:
         return RedirectResponse(_back(page, number), 303)
     if is_change:
         return RedirectResponse(f"{_back(page, number)}{'' if sequence else '#rating'}", 303)
-    # answer every rating in the same way. Otherwise logs and metrics would show by the status which ones are anonymous
+    # respond to every rating in the same way. Otherwise logs and metrics would show by the status which ones are
+    # anonymous
     return thanks(page, given, _back(page, number))
 
 

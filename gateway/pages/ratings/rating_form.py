@@ -27,11 +27,11 @@ COMPLAINING, PRAISING = ("1", "2", "3"), ("3", "4", "5")
 of 3, they can do both."""
 ABOUT: Final = ("service", "window", "hall", "platform")
 RATER, RATER_SECONDS = "onehall_rater", 400 * 24 * 3600
-"""The cookie with a random name for the browser, and how many seconds it is kept. It shows whether many ratings come
-from one browser, but not who rates."""
+"""The cookie with a random id for the browser, and its lifetime in seconds. It shows whether many ratings come from one
+browser, but not who rates."""
 
 _PLACES: Final = {"/score": "score-5", "/window": "window", "/comment": "comment", "/pictures": "pictures"}
-"""The form's field for each fault, by the pointer of the fault."""
+"""The form's field for each error, by the pointer of the error."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +76,7 @@ class Typed:
 
     @property
     def fault(self) -> Fault | None:
-        """The first fault for which `rating` would refuse the contents, or `None` if there is none. Only faults are
+        """The first error for which `rating` would refuse the contents, or `None` if there is none. Only errors are
         checked that people can make on the page."""
         if self.score not in SCORES:
             return Fault(pointer="/score", rule="enum", value=None)
@@ -110,7 +110,7 @@ class Typed:
 
 def shown_of(file: Mapping[str, Any]) -> dict[str, Any]:
     """Return the encounters of a case, taken from its data if the page has already read it (`cases.get_case_file`). The
-    result is the same as that of `cases.get_encounters`, without another call."""
+    result is the same as that of `cases.get_encounters`, without another RPC."""
     case = file["case"]
     facts = ("number", "item", "item_name", "department", "region", "kind", "applicant")
     encounters = [
@@ -126,7 +126,7 @@ def closing_in(encounters: list[dict[str, Any]]) -> dict[str, Any] | None:
 
 
 def form_page(page: Page, typed: Typed, fault: Fault | None = None, **values: Any) -> Response:
-    """Answer with the page of the rating form. `values` has its `title`, the possible `reasons`, and the form's address
+    """Respond with the page of the rating form. `values` has its `title`, the possible `reasons`, and the form's URL
     (`action`), its link `back` and its `hidden` fields."""
     message, at = typed.picture_fault, "pictures" if typed.picture_fault else ""
     if fault is not None:
@@ -170,7 +170,7 @@ def _is_clerk(actor: Actor) -> bool:
 
 
 def thanks(page: Page, rating: Mapping[str, Any], back: str = "") -> Response:
-    """Answer with the page that thanks for a rating. After an anonymous one, the page shows the code with which its
+    """Respond with the page that thanks for a rating. After an anonymous one, the page shows the code with which its
     author can read the department's answer. This is the only time that it is shown."""
     headers = {"Cache-Control": "no-store"}
     given = {"code": rating.get("code"), "answer_by": rating.get("answer_by"), "is_good": rating.get("score", 0) > 3}
@@ -179,5 +179,5 @@ def thanks(page: Page, rating: Mapping[str, Any], back: str = "") -> Response:
 
 
 def over(page: Page, key: str, back: str = "", status: int = 409) -> Response:
-    """Answer with a page that says why the person cannot rate here. `key` names the text."""
+    """Respond with a page that says why the person cannot rate here. `key` names the text."""
     return page.render("ratings/rating_given.html", status, code=None, back=back, over=page.say(key))

@@ -31,7 +31,7 @@ async def show_result(page: ThisPage, number: str) -> Response:
 async def _show(
     page: Page, number: str, status: int = 200, fault: str = "", reason: str = "", note: str = ""
 ) -> Response:
-    """Answer with the page of a case's result. `reason` and `note` are what staff have typed in order to revoke the
+    """Respond with the page of a case's result. `reason` and `note` are what staff have typed in order to revoke the
     result."""
     result = await page.call(cases.get_result, number)
     base_url = page.request.app.state.settings.base_url
@@ -61,7 +61,7 @@ def _with_numbers(characters: list[str]) -> str:
 
 
 def _may_download(page: Page) -> bool:
-    """Return whether this request may save a document. A kiosk must not keep files for the next person to find. And
+    """Return whether this request may save a document. A kiosk must not store files for the next person to find. And
     each download is recorded for its holder, so another site's page must not be able to start one."""
     return page.place is not KIOSK_PLACE and page.request.headers.get("sec-fetch-site") != "cross-site"
 
@@ -81,8 +81,8 @@ async def download_result(page: ThisPage, number: str, language: Annotated[str, 
 
 @router.get("/{number:code}/result/sealed", dependencies=[MayBeSaved])
 async def download_sealed(page: ThisPage, number: str) -> Response:
-    """Give out the sealed document as the seal service has returned it, which may be another kind of file than a
-    PDF."""
+    """Serve the document with its official seal as the seal service has returned it, which may be another kind of file
+    than a PDF."""
     if not _may_download(page):
         return RedirectResponse(f"{page.place.base}/cases/{number}/result", 303)
     _ = page.signed_in
@@ -100,7 +100,7 @@ async def revoke_result(page: ThisPage, number: str) -> Response:
         return await _show(page, number, reason=reason, note=note)
     if not is_sure(posted):
         result = await page.call(cases.get_result, number)
-        # the service refuses everybody else. They need no question first
+        # the service refuses everybody else. They need no confirmation first
         if result["may_revoke"] or result.get("may_ask_to_revoke"):
             if not note:
                 return await _show(page, number, 422, page.say("case.note-needed"), reason)
@@ -143,8 +143,8 @@ def _ask_before_revoking(page: Page, number: str, reason: str, note: str, result
 
 @router.get("/{number:code}/result/revocation")
 async def return_to_result(page: ThisPage, number: str) -> Response:
-    """Redirect to the page of the result. This address is only meant for posts. Browsers also open it with GET if
-    somebody reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the page of the result. This URL is only meant for POST requests. Browsers also open it with GET if
+    somebody reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(f"{page.place.base}/cases/{number}/result", 303)
 
 

@@ -84,6 +84,6 @@ async def renew(page: ThisPage, number: str) -> Response:
 
 @router.get("/{number:code}/renew")
 async def return_to_certificate(page: ThisPage, number: str) -> Response:
-    """Redirect to the certificate. This address is only meant for posts. Browsers also open it with GET if somebody
-    reloads the page that answered a post, or reads that page in another language."""
+    """Redirect to the certificate. This URL is only meant for POST requests. Browsers also open it with GET if somebody
+    reloads the response to a POST, or reads that page in another language."""
     return RedirectResponse(f"{page.place.base}/certificates/{number}", 303)

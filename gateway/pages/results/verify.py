@@ -1,5 +1,5 @@
 """The page on which people check whether a document is valid. Anybody who has its code can do this, and the QR code on
-it leads straight to the answer."""
+it leads straight to the result."""
 
 from __future__ import annotations
 

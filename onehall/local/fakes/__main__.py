@@ -1,5 +1,5 @@
-"""The servers that stand in for those of others: mail, text messages, registers, seals, logins and the virus
-scanner.
+"""Runs the fake servers (the process `stand-ins`) that replace external systems: mail, text messages, registers, seals,
+logins and the virus scanner.
 
 They share one process, because each alone would need as much memory as all of them together. Only the servers that are
 given a port are started.

@@ -1,4 +1,5 @@
-"""The authority that issues the certificates of a local platform's seals. It is made once and kept in the state folder.
+"""The certificate authority (CA) for a local platform's electronic seals. It is created once and stored in the state
+folder.
 
 Only people who trust `root.pem` see these seals as valid. The real authority of a city is one that every reader of
 documents knows.

@@ -1,5 +1,5 @@
-"""Registers of evidence for a local platform. They take the place of the real registers of a hospital and the police,
-and answer over HTTP like them. `services.cases.registries` sends them its requests. Nothing leaves this machine.
+"""Fake registries of evidence for a local platform. They replace the real registers of a hospital and the police, and
+respond over HTTP like them. `services.cases.registries` sends them its requests. Nothing leaves this machine.
 
 They run in one process with the register that checks names and ID numbers (`onehall.local.fakes.population_registry`).
 Each register has its own path and its own client secret.
@@ -8,11 +8,11 @@ The hospital knows the births in `BIRTHS`. For any other birth certificate, the 
 the register behaves, so that you can try each case by hand:
 
 - `U`: it is out of order (503)
-- `L`: it was asked too often (429, `Retry-After`)
-- `W`: it answers slowly, after two seconds
-- `C`: it answers that it needs the citizen
+- `L`: its rate limit is exceeded (429, `Retry-After`)
+- `W`: it responds slowly, after two seconds
+- `C`: it responds that it needs the citizen
 - `K`: it returns another child with the same number
-- `B`: its answer breaks the schema
+- `B`: its response breaks the schema
 - `M`: it returns a child of the mother who is named in the request
 - any other letter: there is no such birth (404)
 
@@ -78,7 +78,7 @@ BIRTHS: dict[str, dict[str, str]] = {
 @dataclass
 class EvidenceRegister:
     """One register of evidence. `find` looks up a record by its kind and the keys in the request, and returns the
-    answer. Call `answer` only after the client's access token was checked."""
+    response. Call `answer` only after the client's access token was checked."""
 
     secret: str
     find: Callable[[str, Mapping[str, str]], Answer]

@@ -1,5 +1,5 @@
-"""Simulates the external logins 浙里办 and 企业微信 on a local platform. They answer over HTTP as their documentation
-says, errors included. Nothing leaves this machine.
+"""The HTTP server for the fakes of the external logins 浙里办 and 企业微信 on a local platform. They respond over HTTP
+as their documentation says, errors included. Nothing leaves this machine.
 
 Their sign-in pages ask for no password. They list people, and things that can go wrong.
 """
@@ -45,7 +45,7 @@ class Answered:
 
 
 class Login(Protocol):
-    """A simulated external login. It answers all requests whose path begins with one of `paths`."""
+    """A simulated external login. It handles all requests whose path begins with one of `paths`."""
 
     paths: tuple[str, ...]
 
@@ -57,7 +57,7 @@ def redirect(address: str, query: Mapping[str, str]) -> Answered:
 
 
 def page(title: str, text: str, choices: Iterable[tuple[str, str]]) -> Answered:
-    """Return a page with links. Each of the `choices` has a text and an address."""
+    """Return a page with links. Each of the `choices` has a text and a URL."""
     links = "".join(f'<li><a href="{html.escape(to)}">{html.escape(name)}</a></li>' for name, to in choices)
     style = "body{font:1.25rem/1.8 sans-serif;max-width:32rem;margin:2rem auto;padding:0 1rem}li{margin:.5rem 0}"
     head = f'<meta name="viewport" content="width=device-width"><title>{title}</title><style>{style}</style>'

@@ -1,5 +1,5 @@
-"""The mail server of a local platform. It accepts every email over SMTP and stores it as a file in a Maildir folder. No
-email leaves this machine."""
+"""The fake mail server of a local platform. It accepts every email over SMTP and stores it as a file in a Maildir
+folder. No email leaves this machine."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class MaildirHandler:
     async def handle_EHLO(  # noqa: N802  aiosmtpd's name
         self, server: SMTP, session: Session, envelope: Envelope, hostname: str, responses: list[str]
     ) -> list[str]:
-        """Say that several commands may be sent at once, as most mail servers do (RFC 2920)."""
+        """Announce pipelining: several commands may be sent at once, as most mail servers do (RFC 2920)."""
         session.host_name = hostname
         return [responses[0], "250-PIPELINING", *responses[1:]]
 

@@ -1,5 +1,5 @@
-"""Seals a PDF with the local authority: a signature with a timestamp, and with all that is needed to check it years
-later (PAdES, ETSI EN 319 142).
+"""Puts an electronic seal on a PDF, with the local certificate authority: a digital signature with a timestamp, and
+with all that is needed to check it years later (PAdES, ETSI EN 319 142).
 
 This module is imported at the first seal, because pyHanko takes half a second and 50 MB.
 """
@@ -39,7 +39,7 @@ _name = generic.pdf_name
 
 
 def seal(document: bytes, page: int, box: tuple[int, int, int, int], by: str, folder: Path) -> bytes:
-    """Return the document with a visible seal on one of its pages, which count from 1. `box` is its place in points,
+    """Return the document with a visible seal on one of its pages, which count from 1. `box` is its position in points,
     from the lower left. `by` is the authority whose seal it is."""
     writer = IncrementalPdfFileWriter(io.BytesIO(document))
     spec = fields.SigFieldSpec(_FIELD, on_page=page - 1, box=box, readable_field_name=by)
@@ -75,8 +75,8 @@ def seal(document: bytes, page: int, box: tuple[int, int, int, int], by: str, fo
 
 @cache
 def _stamper(root: bytes, clock: bytes, key: bytes) -> DummyTimeStamper:
-    """Return the source of timestamps with these certificates and this key. It is kept, because a new one first makes a
-    timestamp on trial."""
+    """Return the source of timestamps with these certificates and this key. It is cached, because a new one first makes
+    a timestamp on trial."""
     every = SimpleCertificateStore.from_certs([x509.Certificate.load(root)])
     return DummyTimeStamper(x509.Certificate.load(clock), keys.PrivateKeyInfo.load(key), every)
 

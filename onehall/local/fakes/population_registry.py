@@ -1,17 +1,17 @@
-"""The population register of a local platform, which checks whether a name and an ID number belong together. It takes
-the place of the real register, and answers over HTTP like it. Nothing leaves this machine.
+"""The fake population registry of a local platform, which checks whether a name and an ID number belong together. It
+replaces the real register, and responds over HTTP like it. Nothing leaves this machine.
 
 It knows the people in the demo. For everybody else, the year of birth in the ID number decides how the register
 behaves, so that you can try each case by hand:
 
 - 1891: the number belongs to every name
 - 1892: the register is out of order (503)
-- 1893: it was asked too often (429, `Retry-After`)
-- 1894: it answers after 20 seconds, when nobody waits any more
+- 1893: its rate limit is exceeded (429, `Retry-After`)
+- 1894: it responds after 20 seconds, when nobody waits any more
 - any other year: the number belongs to nobody
 
 `services.identity.persons.registry_client` sends it the requests. The same process also serves the registers of
-evidence (`onehall.local.fakes.evidence_registries`) under other paths, and `services.cases.registries` asks those.
+evidence (`onehall.local.fakes.evidence_registries`) under other paths, and `services.cases.registries` queries those.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ class Tokens:
         return self.tokens.get(authorization.removeprefix("Bearer "), 0) > self.now()
 
     def issue(self, authorization: str, body: bytes) -> Answer:
-        """Answer a request for an access token by client credentials (RFC 6749, section 4.4). The client sends its id
+        """Handle a request for an access token by client credentials (RFC 6749, section 4.4). The client sends its id
         and secret by HTTP Basic (section 2.3.1)."""
         if not self._is_client(authorization):
             return 401, {"error": "invalid_client"}, {"WWW-Authenticate": "Basic"}
@@ -75,8 +75,8 @@ class Tokens:
 
 @dataclass
 class Register:
-    """Answers the requests to all local registers. `names` maps the ID numbers that the population register knows to
-    names. `others` maps the first part of a path to the register of evidence that answers there."""
+    """Handles the requests to all local registers. `names` maps the ID numbers that the population register knows to
+    names. `others` maps the first part of a path to the register of evidence that is served there."""
 
     secret: str = CLIENT_SECRET
     names: dict[str, str] = field(default_factory=lambda: demo_names())

@@ -1,5 +1,5 @@
-"""The seal service of a local platform. It takes the place of the city's, and really seals: documents are signed with
-the certificate of an authority that is made at the first seal (`seal_authority`).
+"""The fake service for electronic seals on a local platform. It replaces the city's, and really seals: documents are
+signed with the certificate of an authority that is made at the first seal (`seal_authority`).
 
 `gateway.official_seals.http_service` describes the interface. `SealService.mood` lets a test choose how it behaves.
 """
@@ -24,10 +24,10 @@ Answer = tuple[int, str, bytes]
 
 @dataclass
 class SealService:
-    """Seals documents, and remembers them by the key of the request. `folder` is where the authority is.
+    """Seals documents, and remembers them by the idempotency key of the request. `folder` is where the authority is.
 
     `mood` is empty, or `busy`, `refuses`, `needs-time` (it returns an identifier first), `forgets` (it seals the same
-    document anew), `mixes-up` (it returns another document) or `makes-ofd`.
+    document again), `mixes-up` (it returns another document) or `makes-ofd`.
     """
 
     folder: Path

@@ -1,5 +1,5 @@
-"""The provider of text messages for a local platform. It takes the place of Tencent Cloud: it answers like its
-`SendSms`, but stores each message as a file. Nothing leaves this machine.
+"""The fake SMS provider of a local platform. It replaces Tencent Cloud: it responds like its `SendSms`, but stores each
+message as a file. Nothing leaves this machine.
 
 It follows Tencent's documentation of requests and errors. It checks the signature (TC3-HMAC-SHA256) and its time,
 missing and wrong parameters, phone numbers that break E.164, and templates that are not approved. It refuses a second
@@ -97,10 +97,10 @@ class ApiError(Exception):
 
 
 class Provider:
-    """Answers requests to send text messages, and stores the messages in `folder`.
+    """Handles requests to send text messages, and stores the messages in `folder`.
 
-    Three limits can be set. `same_number_seconds` is the time between two messages to one number, `a_day` is how many
-    messages a number may get in a day, and `a_second` is how many requests are allowed in a second. At the real
+    Three rate limits can be set. `same_number_seconds` is the time between two messages to one number, `a_day` is how
+    many messages a number may get in a day, and `a_second` is how many requests are allowed in a second. At the real
     provider, the customer can change the first two in its console.
     """
 
@@ -127,7 +127,7 @@ class Provider:
         self._lock = threading.Lock()
 
     def answer(self, headers: dict[str, str], body: bytes) -> dict[str, Any]:
-        """Return the JSON that answers a request. For an error it contains an error code, and the HTTP status is still
+        """Return the JSON response to a request. For an error it contains an error code, and the HTTP status is still
         200."""
         request_id = str(uuid.uuid4())
         try:

@@ -1,5 +1,5 @@
-"""Reports the delivery of text messages for the local provider (`onehall.local.fakes.sms_provider`), in the form in
-which Tencent Cloud posts such receipts."""
+"""Posts SMS delivery receipts for the local provider (`onehall.local.fakes.sms_provider`), in the form in which Tencent
+Cloud posts such receipts."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ _ZONE = timezone(timedelta(hours=8))
 
 
 class Receipts:
-    """Posts a receipt for each delivered text message to `address`. If this fails, nothing is reported, as with the
-    real provider."""
+    """Posts a receipt for each delivered text message to `url`. If this fails, nothing is reported, as with the real
+    provider."""
 
     def __init__(self, address: str) -> None:
         self._address = address

@@ -1,8 +1,8 @@
-"""The virus scanner of a local platform. It takes the place of ClamAV's server clamd and speaks its protocol (manual
-page clamd(8)), but it finds only the harmless test virus of EICAR. It stores nothing.
+"""The fake virus scanner of a local platform. It replaces ClamAV's server clamd and speaks its protocol (manual page
+clamd(8)), but it finds only the harmless test virus of EICAR. It stores nothing.
 
 It knows the commands `zPING`, `zVERSION` and `zINSTREAM`. If a command begins with `n` instead of `z`, it ends with a
-line break instead of a zero byte. If a file is too long, the server answers as clamd does and closes the connection.
+line break instead of a zero byte. If a file is too long, the server responds as clamd does and closes the connection.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _SILENCE_SECONDS = 30
 
 
 async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """Answer the only command of one connection, and close it. clamd does the same for clients that do not ask for more
+    """Handle the only command of one connection, and close it. clamd does the same for clients that do not ask for more
     commands with IDSESSION."""
     try:
         async with asyncio.timeout(_SILENCE_SECONDS):

@@ -1,5 +1,4 @@
-"""Takes the place of 企业微信 (WeCom) on a local platform. The requests come from
-`services.identity.upstreams.providers.wecom`.
+"""A fake of 企业微信 (WeCom) on a local platform. The requests come from `services.identity.upstreams.providers.wecom`.
 
 The page `/contacts` lists who works at the office, and lets them leave.
 """

@@ -1,5 +1,4 @@
-"""Takes the place of 浙里办 on a local platform. The requests come from
-`services.identity.upstreams.providers.zheliban`."""
+"""A fake of 浙里办 on a local platform. The requests come from `services.identity.upstreams.providers.zheliban`."""
 
 from __future__ import annotations
 
@@ -53,8 +52,8 @@ def _person(name: str, number: str, phone: str = "") -> dict[str, Any]:
 
 @dataclass
 class Zheliban:
-    """Simulates the province's login. `callback` is the address to which its sign-in page returns; at the real login,
-    this address has to be registered. The clock `now` counts seconds since 1970."""
+    """Simulates the province's login. `callback` is the URL to which its sign-in page returns; at the real login, this
+    URL has to be registered. The clock `now` counts seconds since 1970."""
 
     callback: str
     people: dict[str, dict[str, Any]] = field(default_factory=demo_people)

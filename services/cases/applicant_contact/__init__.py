@@ -1,1 +1,2 @@
-"""Keeps a case from lapsing over a request that has reached nobody: an officer is asked to call the applicant."""
+"""Contacting applicants: keeps a case from lapsing over a request that has reached nobody: an officer is asked to call
+the applicant."""

@@ -1,4 +1,4 @@
-"""Holds the applicant's time while a request has not reached them, and starts it when it has (`work.reach`)."""
+"""Holds the applicant's deadline while a request has not reached them, and starts it when it has (`work.reach`)."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _CHANGED_BY: Final[Mapping[bool | None, tuple[str | None, ...]]] = {
 
 def list_affected(tx: Transaction, reached: Mapping[str, bool | None]) -> list[str]:
     """Return the cases that a report of `notify` may change. For most cases it only confirms what was assumed, so they
-    are not locked. Raise `NotPermitted` for everybody but the program that sends messages."""
+    are not locked. Raise `NotPermitted` for everybody but the process that sends messages."""
     require_sender(tx.actor, reached)
     cases = store.load_cases(tx.session, [number for number in reached if is_case_number(number)])
     return sorted(number for number, case in cases.items() if _is_affected(case, is_reached=reached[number]))
@@ -73,7 +73,7 @@ def follow_clock(tx: Transaction, case: Case) -> None:
 
 
 def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: str | None = None) -> None:
-    """Record that staff have told the applicant (`informed`), or have tried in vain (`attempted`). The applicant's
+    """Record that staff have informed the applicant (`informed`), or have tried in vain (`attempted`). The applicant's
     whole time runs from today.
 
     `heading` is the outcome in the officer's language. It is saved as an internal note, together with `note`, which
@@ -97,8 +97,8 @@ def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: 
 
 
 def name_missing(tx: Transaction, number: str, missing: str) -> None:
-    """Complete the request of a case that was taken over with what is missing, one thing in each line. The applicant
-    gets it as a message. Raise the same errors as `record_call`."""
+    """Complete the request of a case that was imported with what is missing, one thing in each line. The applicant gets
+    it as a message. Raise the same errors as `record_call`."""
     case, actor = _lock(tx, number, NAME_MISSING)
     if not request_delivery.is_held(case) or case.reach != request_delivery.UNNAMED:
         raise ActionNotAllowed(NAME_MISSING, case.status)
@@ -116,7 +116,7 @@ def name_missing_from_list(tx: Transaction, missing: Mapping[str, str]) -> None:
 
 
 def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor: Actor) -> None:
-    # the answers that the certificate needs were named when the case was taken over
+    # the answers that the certificate needs were named when the case was imported
     named = correction_requests.named_first(store.load_history(tx.session, case.number))
     listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
     days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
@@ -140,7 +140,7 @@ def _things_in(missing: object) -> list[str]:
 
 def _lock(tx: Transaction, number: str, action: str) -> tuple[Case, Actor]:
     """Lock a case for its staff, and return it with the actor in their role. They need not be its assignee: a
-    department's system makes no calls."""
+    department's system makes no phone calls."""
     case, _ = deadline_timers.lock_to_act(tx, number, None)
     roles.require_visible(tx.actor, case)
     if not roles.may_work_on(tx.actor, case):

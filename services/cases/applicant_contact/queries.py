@@ -1,4 +1,4 @@
-"""Gives the addresses that belong to a case to the officer who calls, and to the one who prints a letter."""
+"""Gives the contact details that belong to a case to the officer who calls, and to the one who prints a letter."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def list_postal_addresses(tx: Transaction, numbers: Sequence[str], printer: Mapp
 
 
 def require_sender(actor: Actor, numbers: Collection[str]) -> None:
-    """Raise `NotPermitted` for everybody but the platform's own program that sends messages, and `InvalidInput` for too
+    """Raise `NotPermitted` for everybody but the platform's own process that sends messages, and `InvalidInput` for too
     many cases."""
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("reach_applicants")

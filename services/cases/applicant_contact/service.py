@@ -1,4 +1,4 @@
-"""The entrypoints for reaching the applicant of a case."""
+"""The entrypoints for contacting the applicant of a case."""
 
 from __future__ import annotations
 

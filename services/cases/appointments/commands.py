@@ -1,7 +1,7 @@
-"""Makes, moves and calls off the appointment for which a case is suspended.
+"""Makes, reschedules and cancels the appointment for which a case is suspended.
 
 The clock continues when an officer resumes the case, whether the appointment has taken place or not. Each change is an
-entry `case.suspended` in the history, because programs of departments know this event.
+entry `case.suspended` in the history, because departments' clients know this event.
 """
 
 from __future__ import annotations
@@ -69,8 +69,8 @@ def arrange(
 
 
 def call_off(tx: Transaction, number: str, note: object = None, versions: Versions = None) -> None:
-    """Call the appointment off. The case stays suspended until an officer resumes it or makes another appointment. To
-    call it off twice changes nothing."""
+    """Cancel the appointment. The case stays suspended until an officer resumes it or makes another appointment.
+    Cancelling twice changes nothing."""
     case = _lock(tx, number, CALL_OFF)
     text = validation.require_text(note, "/note", validation.MAX_NOTE)
     last, last_note = _last_told(tx, case)
@@ -79,7 +79,7 @@ def call_off(tx: Transaction, number: str, note: object = None, versions: Versio
             return
         raise ActionNotAllowed(CALL_OFF, case.status)
     _require_possible(tx, case, versions)
-    # the form begins with the note of the appointment, and what to bring is no reason to call it off
+    # the form begins with the note of the appointment, and what to bring is no reason to cancel it
     _enter(tx, case, str(last.get("reason")), None, None if text == last_note else text)
 
 

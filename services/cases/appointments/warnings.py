@@ -1,4 +1,5 @@
-"""Finds out whether an appointment is probably a mistake. The officer may make it all the same."""
+"""Warnings for an appointment that is probably a mistake: on a day off, or clashing with another one. The officer may
+make it all the same."""
 
 from __future__ import annotations
 
@@ -20,7 +21,7 @@ SAME_DAY: Final = "same-day"
 """The applicant has another appointment on that day, and one of the two has no time."""
 
 _MINUTES_APART: Final = 120
-"""Appointments have no end. This is the time allowed for one of them and the way to the next."""
+"""Appointments have no end. This is the time allowed for one of them and travel to the next."""
 
 _ON_THE_DAY: Final = text(
     "SELECT number FROM cases WHERE applicant = :applicant AND appointment_on = :day AND number <> :number"

@@ -1,1 +1,2 @@
-"""Files that applicants hand in. This service keeps the metadata; the gateway's store keeps the bytes."""
+"""File attachments that applicants upload. This service stores the metadata; the gateway's file store holds the
+bytes."""

@@ -1,4 +1,5 @@
-"""Decides to which drafts and cases an actor may attach files, and whose attachments they may read."""
+"""Access control for attachments: to which drafts and cases an actor may attach files, and whose attachments they may
+read."""
 
 from __future__ import annotations
 
@@ -109,8 +110,8 @@ def require_resumable(tx: Transaction) -> None:
 
 
 def for_answer(tx: Transaction, place: Place, document: str) -> Place:
-    """Return the place of a file for the whole joint case. If staff have asked for this document in one of its parts,
-    the file belongs to the answer for this part."""
+    """Return the upload target of a file for the whole joint case. If staff have asked for this document in one of its
+    parts, the file belongs to the answer for this part."""
     if place.joint is None or not place.is_whole:
         return place
     for part in joint_store.load_parts(tx.session, place.joint):

@@ -1,4 +1,5 @@
-"""Begins the upload of a file: checks that it is wanted and has room, and whether it was sent before.
+"""Begins the upload of a file: checks the document and the quota, and recognises a repeated upload by its idempotency
+key.
 
 The database row of a file is written before its bytes are stored, and the name of every stored object starts with the
 id of that row. So a crash never leaves stored bytes that belong to no row.
@@ -55,7 +56,7 @@ def begin_attachment(
     uploading, unfiled = store.begin_one(tx.session, place.applicant)
     sent_with = None
     if idempotency_key is not None:
-        # look at the key before the status: the case may have been decided since the first request
+        # check the key before the status: the case may have been decided since the first request
         sent_with = _hash_of(tx, idempotency_key)
         sent = _sent_before(tx, sent_with, (place.draft, place.joint or place.number, document, named), idempotency_key)
         if sent is not None:
@@ -78,8 +79,8 @@ def _require_length(length: object) -> int:
 
 
 def _require_room(tx: Transaction, place: Place, wanted: Document, size: int, *, uploading: int, unfiled: int) -> None:
-    """Check that the document and the applicant have room for one more file. The applicant is `uploading` so many files
-    already, and has `unfiled` bytes in drafts."""
+    """Check that the document and the applicant have quota left for one more file. The applicant is `uploading` so many
+    files already, and has `unfiled` bytes in drafts."""
     if place.draft and not store.hold_draft(tx.session, place.draft):
         raise NotFound("draft", place.draft)
     domain.require_room(wanted, list_there(tx, place), size)
@@ -133,8 +134,8 @@ def _sent_by_system(tx: Transaction, target: object, document: object, name: str
 
 
 def _sent_before(tx: Transaction, sent_with: str, file: tuple[object, ...], key: str) -> Attachment | None:
-    """Return the file if it was sent before with this key, and has arrived. If its upload was interrupted, it begins
-    anew. Raise `IdempotencyKeyReused` if the key belongs to another file."""
+    """Return the file if it was sent before with this key, and has arrived. If its upload was interrupted, it starts
+    again. Raise `IdempotencyKeyReused` if the key belongs to another file."""
     # the first request may be saving the file at this moment. Wait for it, or a file that has arrived is abandoned
     sent = store.load_sent_with(tx.session, tx.seals.files, sent_with, for_update=True)
     if sent is None:

@@ -1,4 +1,5 @@
-"""The use cases of attachments whose upload has begun. Each function does its work in one transaction."""
+"""The use cases of resumable uploads that have begun: receiving parts, saving check results, attaching to a case,
+cleanup. Each function does its work in one transaction."""
 
 from __future__ import annotations
 
@@ -35,7 +36,8 @@ from services.cases.transaction import Transaction
 from services.cases.workflow.states import COUNTER
 
 CHECK_LEASE = timedelta(minutes=3)
-"""How long the process that receives a file has to check it. After that, another process may check it."""
+"""The lease for a check: how long the process that receives a file has to check it. After that, another process may
+check it."""
 
 MOST_AT_ONCE = 20
 
@@ -161,7 +163,7 @@ def _require_named(
 ) -> list[Any]:
     """Lock and return those of the named uploads that the case does not have yet.
 
-    Raise `InvalidInput` with a fault for each upload that cannot be used. The list may also name uploads of the draft
+    Raise `InvalidInput` with an error for each upload that cannot be used. The list may also name uploads of the draft
     that became this case: those are attached already.
     """
     named = store.lock_named(session, filing.uploader, item["code"], ids, number=number, joint=joint)
@@ -220,7 +222,7 @@ def _require_none_lacking(lacking: Sequence[str]) -> None:
 
 
 def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
-    """Reserve files whose check was interrupted or must be repeated, and return them. Nobody else gets them until the
+    """Lease files whose check was interrupted or must be repeated, and return them. Nobody else gets them until the
     lease ends."""
     _require_platform(tx.actor)
     taken = store.take_unchecked(tx.session, tx.seals.files, tx.now, CHECK_LEASE, UNCHECKED_AT_ONCE)

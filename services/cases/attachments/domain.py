@@ -1,4 +1,4 @@
-"""The rules of attachments: how many, how large, for which document, and what is still missing.
+"""The rules of attachments: quotas for their number and size, the document they belong to, and what is still missing.
 
 This module uses no clock and no database.
 """
@@ -24,7 +24,7 @@ REFUSED: Final = "refused"
 ABANDONED: Final = "abandoned"
 """The status of a file that no longer belongs to a draft or case. Its bytes are removed first, then its row."""
 BROKEN: Final = "broken"
-"""The fault of a damaged file (`contracts.files.FAULTS`)."""
+"""The error code of a damaged file (`contracts.files.FAULTS`)."""
 COUNTED: Final = (UPLOADING, RECEIVED, CLEAN)
 HANDED_IN: Final = (RECEIVED, CLEAN)
 
@@ -65,8 +65,8 @@ class Attachment:
     """One file of a draft or of a case.
 
     If `joint` is set, the file serves every part of that joint case that asks for the document, and `number` is one of
-    these parts. `parts` are the objects that hold the bytes, in order: `(name, length)`. `fault` is the reason why the
-    file was refused. Until the upload is complete, `length` is the announced length.
+    these parts. `parts` are the objects that hold the bytes, in order: `(name, length)`. `fault` is the error code with
+    which the file was refused. Until the upload is complete, `length` is the announced length.
 
     `answers` is the sequence of the case at the upload, if staff were waiting for an answer then, and the applicant has
     not submitted it yet. Until then the file is the applicant's own, as in a draft.
@@ -104,8 +104,8 @@ class Attachment:
 class Document:
     """The rules of one document of a service item. `types` are names from `contracts.files`.
 
-    The applicant may hand in `most` files of `most_bytes` each. `by_acceptance` means that the document is needed for
-    the acceptance, but not for the filing. `is_printed` means that a certificate shows the picture.
+    The applicant may hand in `max_files` files of `max_bytes` each. `by_acceptance` means that the document is needed
+    for the acceptance, but not for the filing. `is_printed` means that a certificate shows the picture.
     """
 
     code: str
@@ -195,14 +195,15 @@ def require_room(document: Document, there: Iterable[Attachment], length: int) -
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.most}])
     if len(counted) >= MOST_FILES:
         raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MOST_FILES}])
-    # large pictures are made smaller after their upload, so no file counts with more than the largest size that is kept
+    # large pictures are made smaller after their upload, so no file counts with more than the largest size that is
+    # stored
     there_already = sum(min(each.length, MAX_BYTES) for each in counted)
     if there_already + min(length, document.most_bytes) > MOST_BYTES:
         raise InvalidInput([{"pointer": "/file", "rule": "file.total", "value": MOST_BYTES // 2**20}])
 
 
 def fault_of_named(place: int, document: str | None, status: str, fault: str | None) -> Fault | None:
-    """Return why an upload that the application names cannot be used, or None. `place` is its position in the list.
+    """Return why an upload that the application names cannot be used, or None. `index` is its position in the list.
 
     `document` is None if the applicant has no such upload, or if the item does not ask for its document.
     """
@@ -215,7 +216,7 @@ def fault_of_named(place: int, document: str | None, status: str, fault: str | N
 
 
 def faults_of_number(counted: Sequence[tuple[str, int]], documents: Mapping[str, Document]) -> list[Fault]:
-    """Return a fault for each limit that the files of a case exceed together.
+    """Return an error for each limit that the files of a case exceed together.
 
     Each file was checked when it was uploaded, but files of several drafts can exceed the limits together. `counted`
     has the document and the length of each file.

@@ -1,6 +1,7 @@
-"""The documents of a joint case. A document that several parts ask for is handed in once.
+"""Merges the document requirements of the parts of a joint case. A document that several parts ask for is handed in
+once.
 
-Parts use the same code for the same document. `catalogue.joint_faults` checks that they mean the same paper.
+Parts use the same code for the same document. `catalogue.joint_faults` checks that they mean the same document.
 """
 
 from __future__ import annotations

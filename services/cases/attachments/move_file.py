@@ -27,8 +27,8 @@ MOVE: Final = "move"
 
 @dataclass(frozen=True, slots=True)
 class _Move:
-    """A file that may be moved to the document `wanted`. `case` and `role` are set if it was submitted: the history
-    then says who has moved it."""
+    """A file that may be moved to the document that `document_rules` describes. `case` and `role` are set if it was
+    submitted: the history then says who has moved it."""
 
     file: Attachment
     wanted: Document

@@ -1,6 +1,6 @@
-"""Finds files that a person has handed in before, for the papers that a draft or case asks for now.
+"""Finds reusable files: those that a person has handed in before, for the documents that a draft or case asks for now.
 
-Documents of different items count as the same paper if they accept the same proofs.
+Documents of different items count as the same if they accept the same proofs.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
             continue
         described = {each["code"]: each for each in tx.item(item, version).description.get("documents", ())}
         code = wanted.get(_paper(described.get(file.document, {})))
-        # all pages of a paper come from one case, the newest that has it
+        # all pages of a document come from one case, the newest that has it
         if code is not None and numbers.setdefault(code, file.number) == file.number:
             found.setdefault(code, []).append(to_check_view(replace(file, document=code), documents[code]))
     if found:

@@ -1,6 +1,6 @@
 """The table of attachments, with the metadata of each file.
 
-File names are sealed because they can identify a person.
+File names are encrypted because they can identify a person.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ def is_unsent(file: str) -> str:
     """Return a condition in SQL: the file belongs to an answer that the applicant has not submitted yet. `file` is the
     name of the table of attachments in the statement.
 
-    The history decides this, and not a column that a correction would have to change: replicas of the former release
+    The history decides this, and not a column that a correction would have to change: replicas of the previous release
     take corrections, too.
     """
     return (
@@ -101,7 +101,7 @@ _ITEMS = text(
     WHERE a.id = ANY(CAST(:ids AS uuid[])) AND (c.number IS NOT NULL OR d.id IS NOT NULL)
     """
 )
-# without this lock two uploads at the same time could both take the last free place
+# without this advisory lock two uploads at the same time could both take the last free slot
 _ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('attachment ' || :applicant, 0))")
 _OF_PERSON = text(
     """
@@ -329,7 +329,7 @@ def insert(
     session: Session, seal: Seal, attachment: Attachment, metadata: str | None = None, sent_with: str | None = None
 ) -> None:
     """Insert an attachment. `metadata` is what the client says about the upload; it is saved to be returned unchanged.
-    `sent_with` is the hash of the key with which the same file may be sent again."""
+    `sent_with` is the hash of the idempotency key with which the same file may be sent again."""
     place = attachment.id.encode()
     sealed = {
         "name": seal.close(attachment.name.encode(), place),
@@ -339,7 +339,7 @@ def insert(
 
 
 def load_sent_with(session: Session, seal: Seal, sent_with: str, *, for_update: bool = False) -> Attachment | None:
-    """Return the file that was sent with this key, if it has arrived or is on its way."""
+    """Return the file that was sent with this idempotency key, if it has arrived or is being uploaded."""
     statement = text(_SENT_WITH + (" FOR UPDATE" if for_update else ""))
     row = session.execute(statement, {"sent_with": sent_with}).one_or_none()
     return None if row is None else _opened(row, seal)
@@ -441,13 +441,13 @@ def list_without_files(session: Session, drafts: Sequence[str]) -> list[str]:
 
 
 def take_unchecked(session: Session, seal: Seal, now: datetime, lease: timedelta, most: int) -> list[Attachment]:
-    """Reserve some unchecked files for this caller until the lease ends, and return them."""
+    """Lease some unchecked files to this caller, and return them."""
     rows = session.execute(_TAKE_UNCHECKED, {"now": now, "until": now + lease, "most": most}).all()
     return [_opened(row, seal) for row in rows]
 
 
 def take_unwanted(session: Session, now: datetime, lease: timedelta, most: int) -> list[Row[Any]]:
-    """Reserve some files whose bytes must be removed, and return them. These files accept no further uploads."""
+    """Lease some files whose bytes must be removed, and return them. These files accept no further uploads."""
     return list(session.execute(_TAKE_UNWANTED, {"now": now, "until": now + lease, "most": most}))
 
 
@@ -462,7 +462,7 @@ def _values(attachment: Attachment) -> dict[str, Any]:
 
 def _opened(row: Row[Any], seal: Seal) -> Attachment:
     columns = {name: row._mapping[name] for name in _NAMES}
-    # a name that can no longer be unsealed is shown as empty; a real name is never empty
+    # a name that can no longer be decrypted is shown as empty; a real name is never empty
     columns["name"] = (seal.open_unless_lost(bytes(row.name), row.id.encode()) or b"").decode()
     columns["parts"] = tuple((name, length) for name, length in row.parts)
     return Attachment(**columns)

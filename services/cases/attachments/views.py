@@ -1,4 +1,4 @@
-"""Attachments as plain JSON, with times in UTC. Only the gateway is told where the bytes are stored."""
+"""Attachments as plain JSON, with times in UTC. Only the gateway learns where the bytes are stored."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Says which of a department's cases and service items an officer is competent for."""
+"""Access control: which of a department's cases and service items an officer is competent for."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Supervisors choose which system gets the cases of a service item, and officers take cases back from it.
 
-A system may have thousands of open cases. The first ones change hands in the call, so that officers see the effect at
-once, and a scheduled event goes on with the others.
+A system may have thousands of open cases. The first ones change hands in the RPC itself, so that officers see the
+effect at once, and a scheduled event continues with the others.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from services.cases.workflow.case import Case, Change
 from services.cases.workflow.states import OFFICER, SUPERVISOR
 
 MOVE: Final = "cases-of-system"
-"""The name of the scheduled event that goes on giving cases to a system, or taking them back."""
+"""The name of the scheduled event that continues giving cases to a system, or taking them back."""
 BATCH: Final = 50
 """How many cases one transaction may lock."""
 _AGAIN: Final = timedelta(seconds=1)
@@ -109,7 +109,7 @@ def _move(tx: Transaction, key: str, what: dict[str, Any]) -> dict[str, Any]:
     back from it.
 
     A case that somebody has locked is tried again later. Items for which the system is no longer chosen are left out.
-    After taking cases back, this looks once more for those that have reached the system since then (`is_last`).
+    After taking cases back, this checks once more for those that have reached the system since then (`is_last`).
     """
     system, items, after, is_left = what["system"], what.get("items"), what.get("after", ""), what.get("is_left", False)
     began, is_last = what.get("began"), what.get("is_last", False)

@@ -1,1 +1,1 @@
-"""The data of the work on a case: staff, notes and dates. The rules are in `cases.work`."""
+"""Casework: the data of the work on a case, such as staff, notes and deadlines. The rules are in `cases.workflow`."""

@@ -1,4 +1,4 @@
-"""Whom an officer can ask for an opinion: colleagues, and other departments whose officers work here."""
+"""Whom an officer can consult for an opinion: colleagues, and other departments whose officers work here."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.cases.casework.staff_names import in_order
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
-# a system is no officer, and officials of a system never look here. They have not been seen since `epoch`
+# a system is no officer, and officials of a system never use this platform. They have not been seen since `epoch`
 _ADVISERS: Final = Prepared(
     "advisers",
     """

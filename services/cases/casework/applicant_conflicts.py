@@ -1,7 +1,8 @@
-"""Lets applicants, and partners that have filed for them, act on a case that has changed since they read it.
+"""Optimistic locking for applicants, and for partners that have filed for them: lets them act on a case that has
+changed since they read it.
 
 Staff work on a case while its applicant writes. The applicant's action is refused only if a change affects that action.
-If it is sent twice, because a button was pressed twice or an answer was lost, it counts as done already.
+If it is sent twice, because a button was pressed twice or a response was lost, it counts as done already.
 """
 
 from __future__ import annotations

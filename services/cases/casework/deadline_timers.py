@@ -1,5 +1,5 @@
-"""The time limits of cases. Each case has one row in `chassis.db.scheduled_events`, for the next time when something is
-due."""
+"""Timers for the deadlines of cases. Each case has one row in `chassis.db.scheduled_events`, for the next time when
+something is due."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ from services.cases.workflow.states import OPEN
 
 CLOCK: Final = "case-clock"
 RECOUNT: Final = "case-recount"
-"""The name of scheduled events for cases whose limits the former release has counted. The migration that brought them
-schedules them, and so does a trigger while replicas of that release still run."""
+"""The name of scheduled events for cases whose deadlines the previous release has calculated. The migration that
+brought them schedules them, and so does a trigger while replicas of that release still run."""
 _SINCE: Final = "since"
 
 
 class Time(TypedDict):
-    """The calendars and rules by which commands count time limits."""
+    """The calendars and rules by which commands calculate deadlines."""
 
     calendars: Calendars
     rules: Rules
@@ -57,9 +57,9 @@ def schedule_next(tx: Transaction, case: Case) -> None:
 def lock_to_act(tx: Transaction, number: str, versions: Versions) -> tuple[Case, Versions]:
     """Lock a case for an action, and return it with the `versions` that the actor has read.
 
-    If the calendar has changed, the case's time limits are counted again first, because the action uses the new
-    calendar. This makes a new version of the case, and so does everything else that the clock writes (`outdating`).
-    Neither must stop an actor who has read the version before, so the new version counts as read.
+    If the calendar has changed, the case's deadlines are recalculated first, because the action uses the new calendar.
+    This makes a new version of the case, and so does everything else that the clock writes (`outdating`). Neither must
+    stop an actor who has read the version before, so the new version counts as read.
 
     Raise `NotFound` if there is no such case.
     """
@@ -80,7 +80,7 @@ def pass_time(tx: Transaction, due: Due) -> Case | None:
     procedure = tx.item(case.item, case.item_version).procedure
     calendar = tx.calendars.of(case.region)
     if is_outdated(tx.calendars, due.data):
-        # count the limits again first: they may be later now, and then the case must not lapse yet
+        # recalculate the deadlines first: they may be later now, and then the case must not lapse yet
         case = _follow_calendar(tx, case)
     before = case
     while change := automatic_changes.pass_time(case, tx.now, procedure=procedure, calendar=calendar, rules=tx.rules):
@@ -93,9 +93,9 @@ def pass_time(tx: Transaction, due: Due) -> Case | None:
 
 
 def count_anew(tx: Transaction, number: str) -> None:
-    """Count the limits of a case again, because the calendar has changed.
+    """Recalculate the deadlines of a case, because the calendar has changed.
 
-    If another transaction has locked the case, its limits stay as they are.
+    If another transaction has locked the case, its deadlines stay as they are.
     """
     case = store.lock_case_at_once(tx.session, number)
     if case is not None:
@@ -103,7 +103,7 @@ def count_anew(tx: Transaction, number: str) -> None:
 
 
 def follow_region(tx: Transaction, change: Change) -> Change:
-    """Count the limits of a case again if the change has transferred it to a region with another calendar."""
+    """Recalculate the deadlines of a case if the change has transferred it to a region with another calendar."""
     case, before = change.case, change.before or change.case
     former, calendar = tx.calendars.of(before.region), tx.calendars.of(case.region)
     if former is calendar:
@@ -116,7 +116,7 @@ def follow_region(tx: Transaction, change: Change) -> Change:
 
 
 def recount_former(tx: Transaction, due: Due) -> None:
-    """Count the limits of an open case again from its history, because the former release has counted them."""
+    """Recalculate the deadlines of an open case from its history, because the previous release has calculated them."""
     case = lock_or_put_off(tx, due.key, RECOUNT, due)
     if case is None or case.status not in OPEN:
         return

@@ -1,4 +1,4 @@
-"""Recognises an act that a program sends again, because it has got no answer."""
+"""Idempotency keys for actions on a case: recognises an action that a client retries because it got no response."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ from services.cases.views import case_view
 from services.cases.workflow import roles
 
 KNOWN_FOR: Final = timedelta(days=30)
-"""How long a key is known. A department's system may have been off for weeks before it sends its last acts again."""
+"""How long a key is remembered. A department's system may have been down for weeks before it sends its last actions
+again."""
 
 
 def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
@@ -39,10 +40,10 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
 
 
 def present(tx: Transaction, number: str) -> dict[str, Any]:
-    """Return the case as it is now, as the answer to a repeated act.
+    """Return the case as it is now, as the response to a repeated action.
 
-    The act may have passed the case to another department. Staff and systems still get the case, because otherwise they
-    would think that the act was refused.
+    The action may have passed the case to another department. Staff and systems still get the case, because otherwise
+    they would think that the action was refused.
     """
     case = require_case(store.load_case(tx.session, number), number)
     if not (tx.actor.is_case_system or roles.is_staff(tx.actor) or roles.has_filed(tx.actor, case)):

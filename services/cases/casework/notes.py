@@ -43,7 +43,7 @@ _OF_CASE = Prepared(
 def add_note(
     tx: Transaction, number: str, words: object, read: int | None = None, *, idempotency_key: str | None = None
 ) -> None:
-    """Add a note, as `save_note` does, unless it was sent again with the same key."""
+    """Add a note, as `save_note` does, unless it was sent again with the same idempotency key."""
     if not is_repeated(tx, idempotency_key, "note", number, words):
         save_note(tx, number, words, read)
 
@@ -79,7 +79,7 @@ def save_note(tx: Transaction, number: str, words: object, read: int | None = No
 
 def may_read(actor: Actor, case: Case) -> bool:
     """Return whether the actor may read the notes of a case. Its staff may, and the department's own system that has
-    the case. Applicants, their agents and other programs may not."""
+    the case. Applicants, their agents and other API clients may not."""
     parts = roles.parts_of(actor, case)
     is_with_actor = states.PROGRAM in parts and actor.is_case_system and case.assignee == actor.assignee
     return is_with_actor or not set(parts).isdisjoint(states.STAFF)

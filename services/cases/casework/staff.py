@@ -1,8 +1,8 @@
 """Officers to whom a case can be assigned: those who have recently worked for their department. A department's own case
 systems count as officers here.
 
-Another service has the accounts. This module learns about officers and systems from their own calls, which have their
-department and region.
+Another service has the accounts. This module learns about officers and systems from their own requests, which have
+their department and region.
 """
 
 from __future__ import annotations
@@ -31,10 +31,10 @@ REMEMBERED: Final = timedelta(days=90)
 MAX_NAME: Final = 60
 _SEEN_AGAIN: Final = timedelta(hours=12)
 _SURE: Final = timedelta(minutes=10)
-"""How long a connection remembers what it has written about an officer. It does not write the same again in this time,
-so most calls that only read a list write nothing."""
+"""The TTL of the write cache: how long a connection remembers what it has written about an officer. It does not write
+the same again in this time, so most requests that only read a list write nothing."""
 _CALLED_AGAIN: Final = timedelta(minutes=1)
-"""How often the time of a system's last call is saved. Pages show that time with this precision."""
+"""How often the time of a system's last request is saved. Pages show that time with this precision."""
 _MOST_SURE: Final = 1_000
 _NOTED: Final = "noted_staff"
 
@@ -147,7 +147,7 @@ def _is_colleague(actor: Actor) -> bool:
 
 
 def save_own_name(tx: Transaction, name: str) -> None:
-    """Save the name of an officer who works with another program, and never opens the worklist."""
+    """Save the name of an officer who works with another client, and never opens the worklist."""
     if _is_colleague(tx.actor):
         remember(tx)
         save_name(tx, name)
@@ -161,15 +161,15 @@ def save_official(tx: Transaction, name: str) -> None:
 
 
 def save_name(tx: Transaction, name: str | None, username: str | None = None) -> None:
-    """Save the officer's name from the call, and the name by which they sign in. Lists show it to colleagues instead of
-    the account's id."""
+    """Save the officer's name from the request, and the name by which they sign in. Lists show it to colleagues instead
+    of the account's id."""
     if name and not _is_noted(tx, "name", (name, username or "")):
         tx.session.execute(_NAME, {"subject": tx.actor.subject, "name": name[:MAX_NAME], "username": username})
 
 
 def _is_noted(tx: Transaction, what: str, values: tuple[str, ...], sure: timedelta = _SURE) -> bool:
-    """Return whether this connection has written these same values for the actor within the time `sure`. If not,
-    remember them, because the caller writes them now."""
+    """Return whether this connection has written these same values for the actor within `ttl`. If not, remember them,
+    because the caller writes them now."""
     noted: dict[tuple[str, str], tuple[tuple[str, ...], datetime]] = tx.session.info.setdefault(_NOTED, {})
     key = what, tx.actor.subject
     last, at = noted.get(key, (None, tx.now))

@@ -1,8 +1,8 @@
 """Releases the cases of officers who have left or changed their post, so that their department can assign them again.
 
-The shared history gets an entry for each release, because departments' programs follow who works on a case. The
+The shared history gets an entry for each release, because departments' clients follow who works on a case. The
 applicant reads there that somebody else will look after it, as for every other release. They get no message, because
-there is nothing to do and the time limits stay.
+there is nothing to do and the deadlines stay.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ def give_back(tx: Transaction, account: str) -> None:
         if released == BATCH:
             scheduled_events.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
             return
-        # do not wait for the lock: an action that has it also waits for the schedule, so both would wait for each other
+        # do not wait for the lock: an action that has it also waits for the schedule, so they would deadlock
         case = store.lock_case_at_once(tx.session, seen.number)
         if case is None:
             scheduled_events.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})

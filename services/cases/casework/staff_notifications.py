@@ -1,4 +1,4 @@
-"""Tells officers and departments about cases that were assigned or passed to them, or that will soon be escalated."""
+"""Notifies officers and departments of cases that were assigned or passed to them, or that will soon be escalated."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def tell_of_several(session: Session, account: str, changes: Sequence[Change]) -
 
 
 def tell(session: Session, change: Change) -> None:
-    """Add an event if the case was assigned or passed on. Officers are not told about cases they took themselves, and
+    """Add an event if the case was assigned or passed on. Officers are not notified of cases they took themselves, and
     systems learn it from the events of the case."""
     case, before = change.case, change.before
     if before is None or case.status not in OPEN or case.is_with_system:
@@ -59,7 +59,7 @@ def tell_of_lost_basis(tx: Transaction, case: Case) -> None:
 
 
 def tell_of_vain_appointment(tx: Transaction, change: Change) -> None:
-    """Tell the officer, or the department, that the applicant has withdrawn the case before their appointment."""
+    """Notify the officer, or the department, that the applicant has withdrawn the case before their appointment."""
     before = change.before
     is_vain = before is not None and before.appointment_on is not None and change.case.status == WITHDRAWN
     if is_vain and not change.case.is_with_system:
@@ -72,7 +72,7 @@ def ask_to_call(tx: Transaction, case: Case) -> None:
 
 
 def tell_of_escalation(tx: Transaction, before: Case, case: Case, since: datetime) -> None:
-    """Tell the officer of a case that it was escalated, or warn that it will be.
+    """Notify the officer of a case that it was escalated, or warn that it will be.
 
     The warning goes to the officer, or to the department if nobody has the case. It is sent when the last working day
     before the escalation begins. `since` is the time when this check was due. If that day began earlier, the warning

@@ -1,4 +1,5 @@
-"""Splits text into words for an index. Chinese text has no spaces, so pairs of characters are used instead.
+"""The tokenizer for the search index of notes. Chinese text has no spaces, so bigrams (pairs of characters) are used as
+words.
 
 All text is converted to simplified characters and lower case, so a search in either script finds the same notes.
 """

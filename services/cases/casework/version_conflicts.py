@@ -1,4 +1,5 @@
-"""Decides whether the version of a case that staff have read is outdated, and tells them what has happened since."""
+"""Optimistic locking for staff: decides whether the version of a case that they have read is outdated, and reports what
+has happened since."""
 
 from __future__ import annotations
 
@@ -19,7 +20,7 @@ from services.cases.workflow.states import CITIZEN
 
 def versions_read(tx: Transaction, case: Case, versions: Versions) -> Versions:
     """Return the versions that count as read by staff. The current version counts as read if all newer entries only
-    report a time limit. The case must be locked.
+    report a deadline. The case must be locked.
 
     The history is read only if the case has changed. The rules for applicants are in `own_acts`.
     """

@@ -1,5 +1,5 @@
 """The catalogue of service items.
 
-`model` is what the rest of `cases` reads. `schema` and `check` hold the rules; `store` and `publishing` keep versions;
-`files` and `importing` read items; `search` finds them; `live` is the catalogue of a running process.
+`model` is what the rest of `cases` reads. `validation` holds the rules; `store` and `publishing` keep versions;
+`yaml_loader` and `data_import` read items; `search` finds them; `cache` is the catalogue of a running process.
 """

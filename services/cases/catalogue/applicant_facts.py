@@ -36,7 +36,7 @@ POSTAL_CODE: Final = "postal-code"
 FOR_EVERY_CLIENT: Final = frozenset(
     {NAME, MAIL, ADDRESS, POSTAL_ADDRESS, POSTAL_CODE, "registered-address", "here-since", "employer"}
 )
-"""The facts that programs of other organisations may receive. They have to ask the person for all other facts."""
+"""The facts that API clients of other organisations may receive. They have to ask the person for all other facts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +51,7 @@ class Known:
 
 
 def of_account(account: Mapping[str, Any]) -> Iterator[Known]:
-    """Yield the facts in an account. `account` is the answer of `identity.get_known_facts`.
+    """Yield the facts in an account. `account` is the response of `identity.get_known_facts`.
 
     Each identity document of the person is yielded on its own, so that a form can take the first one that it accepts.
     """

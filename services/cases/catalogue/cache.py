@@ -1,4 +1,4 @@
-"""Keeps the published catalogue in the memory of a running process, and loads it again when it has changed."""
+"""Caches the published catalogue in the memory of a running process, and reloads it when it has changed."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ A notification normally reports a newer catalogue at once. If it was lost, the c
 
 _AT_ONCE = 20
 _MOST_VERSIONS = 2**31
-"""The limit for version numbers. The database cannot store higher ones, but programs may send any number."""
+"""The limit for version numbers. The database cannot store higher ones, but clients may send any number."""
 _MOST_FORMER = 1_000
-"""The number of former versions that are kept in memory for cases that were filed under them."""
+"""The number of previous versions that are cached in memory for cases that were filed under them."""
 
 
 class LiveCatalogue:
@@ -40,7 +40,7 @@ class LiveCatalogue:
         self._loading = threading.Lock()
 
     def current(self, database: Database, elsewhere: Sequence[Matter] = ()) -> Catalogue:
-        """Return the current snapshot of the catalogue. Its search also finds `elsewhere`, the matters of other
+        """Return the current snapshot of the catalogue. Its search also finds `referrals`, the services of other
         offices.
 
         An old catalogue is better than none. So `ServiceUnavailable` is raised only if no catalogue was loaded yet.
@@ -111,7 +111,7 @@ def systems_of(items: Iterable[ServiceItem], chosen: Mapping[str, store.ChosenSy
 
 
 class Versions:
-    """Finds service items in the version under which a case was filed, and keeps these versions in memory."""
+    """Finds service items in the version under which a case was filed, and caches these versions in memory."""
 
     def __init__(self) -> None:
         self._former: OrderedDict[tuple[str, int], ServiceItem] = OrderedDict()

@@ -1,4 +1,4 @@
-"""Announces what a new version of a service item changes for citizens."""
+"""Emits the events that announce what a new version of a service item changes for citizens."""
 
 from __future__ import annotations
 

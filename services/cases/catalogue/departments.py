@@ -20,7 +20,7 @@ _MOST = 64
 def department_of(official: str) -> tuple[str, dict[str, str]]:
     """Return code and name of a department such as `区民政局`.
 
-    Known departments are found in the table, even if the name begins with a place such as 区. For others the code is
+    Known departments are found in the table, even if the name begins with a region such as 区. For others the code is
     made from the name alone, so the next import gives the same code.
     """
     code = next(filter(None, map(_known().get, _without_places(official))), None)
@@ -36,7 +36,7 @@ def name_of(code: str) -> dict[str, str] | None:
 
 
 def _without_places(name: str) -> Iterator[str]:
-    """Yield the name, and then the name without its first place, and so on. It may begin with several places, such as
+    """Yield the name, and then the name without its first region, and so on. It may begin with several regions, such as
     广安市广安区民政局."""
     yield name
     while (shorter := _PLACE.sub("", name)) != name:

@@ -1,5 +1,5 @@
-"""Papers that are not the result of an item: their kinds, their issuers, and which of them the platform holds
-itself."""
+"""Kinds of documents ("papers" in the descriptions of items) that are not the result of an item: their issuers, and
+which of them the platform holds itself."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def shipped() -> Papers:
 
 
 def papers_of(descriptions: Iterable[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
-    """Return the shipped papers and those that items define themselves."""
+    """Return the shipped kinds of documents and those that items define themselves."""
     papers = dict(shipped())
     for description in descriptions:
         for code, paper in description.get("papers", {}).items():

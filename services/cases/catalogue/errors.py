@@ -1,4 +1,4 @@
-"""Faults of a catalogue, and their text."""
+"""Validation errors of a catalogue, and their text."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ MOST_SHOWN = 5
 
 @dataclass(frozen=True, slots=True, order=True)
 class Fault:
-    """One fault: the item's code, the place in the item (JSONPath, or empty for the whole item) and the reason.
+    """One validation error: the item's code, the location in the item (JSONPath, or empty for the whole item) and the
+    reason.
 
     `reason` is in English. `translations` has the reason in every language of the catalogue if the sentence is ours
-    (`wording`). It is empty if a library wrote the reason.
+    (`error_messages`). It is empty if a library wrote the reason.
     """
 
     item: str
@@ -30,7 +31,7 @@ class Fault:
 
 
 class BrokenCatalogue(ValueError):
-    """The catalogue has faults, so nothing was published. `faults` has all of them."""
+    """The catalogue has errors, so nothing was published. `errors` has all of them."""
 
     def __init__(self, faults: Sequence[Fault]) -> None:
         self.faults = list(faults)

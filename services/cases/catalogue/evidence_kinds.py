@@ -16,7 +16,7 @@ from services.cases import validation
 from services.cases.evidence_comparison import Method
 
 ID_NUMBER: Final = "id_number"
-"""The search key of papers that are found by the ID number of their holder."""
+"""The search key of documents that are found by the ID number of their holder."""
 
 _FILE = Path(__file__).parent / "evidence_kinds.yaml"
 _ABOUT_US = ("x-title", "x-compare", "x-labels")
@@ -26,9 +26,9 @@ _ABOUT_US = ("x-title", "x-compare", "x-labels")
 class Kind:
     """A kind of evidence.
 
-    `keys` are the search keys by which a source finds a paper, and `fields` are the values that its answer can have.
+    `keys` are the search keys by which a source finds a document, and `fields` are the values that its answer can have.
     Both map names to JSON Schemas. Every answer has the `required` fields. `about` are the fields with the ID numbers
-    of the paper's holders. It is empty if the ID number is the only search key.
+    of the document's holders. It is empty if the ID number is the only search key.
     """
 
     code: str
@@ -37,12 +37,12 @@ class Kind:
     required: tuple[str, ...]
     about: tuple[str, ...] = ()
     issuer: str = ""
-    """The field with the name of the office that has issued the paper."""
+    """The field with the name of the office that has issued the document."""
     needed_keys: tuple[str, ...] | None = None
     """The search keys that every question has. None means all keys."""
 
     def holders(self, said: Mapping[str, Any]) -> dict[str, str]:
-        """Return the ID numbers of the paper's holders that an answer contains, each under the name of its field."""
+        """Return the ID numbers of the document's holders that an answer contains, each under the name of its field."""
         said_of = {name: str(said[name]) for name in self.about if name in said}
         return {name: id_number(each) or each for name, each in said_of.items()}
 
@@ -84,22 +84,22 @@ def all_kinds() -> Mapping[str, Kind]:
 
 
 def names_holders(paper: str) -> bool:
-    """Return whether answers about this kind of paper contain the ID numbers of its holders."""
+    """Return whether answers about this kind of document contain the ID numbers of its holders."""
     return bool(holders_of(paper))
 
 
 def holders_of(paper: str) -> tuple[str, ...]:
-    """Return the fields in which answers about this kind of paper have the ID numbers of its holders."""
+    """Return the fields in which answers about this kind of document have the ID numbers of its holders."""
     return all_kinds()[paper].about if paper in all_kinds() else ()
 
 
 def holders_in(paper: str, said: Mapping[str, Any]) -> dict[str, str]:
-    """Return the ID numbers of the paper's holders that an answer contains, each under the name of its field."""
+    """Return the ID numbers of the document's holders that an answer contains, each under the name of its field."""
     return all_kinds()[paper].holders(said) if paper in all_kinds() else {}
 
 
 def issuer_in(paper: str, said: Mapping[str, Any]) -> str | None:
-    """Return the name of the office that has issued the paper, if the answer has it."""
+    """Return the name of the office that has issued the document, if the answer has it."""
     return said.get(all_kinds()[paper].issuer) if paper in all_kinds() else None
 
 

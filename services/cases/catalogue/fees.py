@@ -1,4 +1,4 @@
-"""What an application costs. The page that files it says so before the button."""
+"""The fees of an application. The page that files it shows them before the button."""
 
 from __future__ import annotations
 

@@ -25,7 +25,7 @@ COUNTED_DAYS: Final = 90
 COUNTED_AGAIN: Final = 600.0
 """Seconds until the filings are counted again."""
 
-# count the monthly figures, because they have no personal data
+# count the monthly statistics, because they have no personal data
 _FILED = text(
     "SELECT item FROM event_figures WHERE event = 'case.submitted' AND month >= :since"
     " GROUP BY item ORDER BY sum(count) DESC, item LIMIT :most"
@@ -36,7 +36,7 @@ _MOST_COUNTED: Final = 500
 class Popular:
     """The codes of the items that were filed most often in the last months, the most frequent first.
 
-    They are counted again after ten minutes.
+    They are cached for ten minutes.
     """
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:

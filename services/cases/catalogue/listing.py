@@ -1,4 +1,5 @@
-"""The list of service items: search, filters, pages, and the number of items that each further filter would leave."""
+"""The list of service items: search, filters, pagination, and facets, the number of items that each further filter
+would leave."""
 
 from __future__ import annotations
 
@@ -28,9 +29,9 @@ def list_items(
 ) -> dict[str, Any]:
     """Return `{"items", "next", "total", "did_you_mean", "elsewhere", "uncertain"}`.
 
-    `elsewhere` has matters that other offices handle, if they match the search better than every item. Only the first
-    page has them. `uncertain` says that even the first result only shares words with the search. `with_facets` adds
-    `facets`: the number of items for each department, kind and audience, and of online items.
+    `elsewhere` has referrals to services that other offices handle, if they match the search better than every item.
+    Only the first page has them. `uncertain` says that even the first result only shares words with the search.
+    `with_facets` adds `facets`: the number of items for each department, kind and audience, and of online items.
     """
     size = require_limit(limit)
     if q is not None and len(q) > MOST_ASKED:

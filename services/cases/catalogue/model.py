@@ -75,7 +75,8 @@ class ServiceItem:
 
     @cached_property
     def authority_name(self) -> dict[str, str] | None:
-        """The authority's usual name, without its place. It is None for a department that is only known by its code."""
+        """The authority's usual name, without its region. It is None for a department that is only known by its
+        code."""
         if self.authority == self.department:
             name: dict[str, str] | None = self.description.get("department_name")
             return name
@@ -246,9 +247,9 @@ def _is_one(value: str, wanted: str | Collection[str]) -> bool:
 class Search:
     """The result of a search: items, the best first.
 
-    `meant` is a suggestion if nothing matched the query as written. `elsewhere` has matters that other offices handle,
+    `meant` is a suggestion if nothing matched the query as written. `referrals` has services that other offices handle,
     if they match better than every item. `answering` has the codes of the items that answer the query; the other items
-    only share words with it. `is_answered_elsewhere` says whether the first matter in `elsewhere` answers the query.
+    only share words with it. `is_answered_by_referral` says whether the first of the `referrals` answers the query.
     """
 
     items: list[ServiceItem]
@@ -264,7 +265,7 @@ class Catalogue:
     Imported lists have signposts under the official codes of items. If an item that can be filed here names its
     official code, the signpost is left out, and its code leads to the item.
 
-    The search also finds matters that other offices handle (`elsewhere`). `systems` maps the codes of items to the
+    The search also finds services that other offices handle (`referrals`). `systems` maps the codes of items to the
     departments' own case systems that get their new cases.
     """
 
@@ -324,7 +325,7 @@ class Catalogue:
         return json.dumps({code: item.named_by for code, item in self._items.items() if item.named_by})
 
     def issuer_of(self, paper: str) -> ServiceItem | None:
-        """Return the item that issues this paper as an electronic result, if there is one."""
+        """Return the item that issues this kind of document as an electronic result, if there is one."""
         return self._issuers.get(paper)
 
     @cached_property
@@ -344,7 +345,7 @@ class Catalogue:
 
     @cached_property
     def papers(self) -> Papers:
-        """The papers that no item issues: the shipped ones and those that items define themselves."""
+        """The kinds of documents that no item issues: the shipped ones and those that items define themselves."""
         return papers_of(item.description for item in self._items.values())
 
     def all(self) -> list[ServiceItem]:

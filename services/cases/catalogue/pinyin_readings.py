@@ -35,8 +35,8 @@ class _Readings:
         self._longest = max(map(len, self._phrases))
 
     def read(self, text: str) -> Iterator[str]:
-        """Yield the syllable of each character, for a text that is all Chinese. At each place, the longest phrase that
-        begins there counts."""
+        """Yield the syllable of each character, for a text that is all Chinese. At each position, the longest phrase
+        that begins there counts."""
         begin = 0
         while begin < len(text):
             for end in range(min(begin + self._longest, len(text)), begin, -1):

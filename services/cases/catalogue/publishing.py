@@ -1,4 +1,4 @@
-"""Publishes changes of the catalogue: all of them after a check, or none."""
+"""Publishes changes of the catalogue: all of them after validation, or none."""
 
 from __future__ import annotations
 
@@ -196,15 +196,16 @@ def _publish(
 
 
 def _others(session: Session, news: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> list[dict[str, Any]]:
-    """Return the published items that the new items (`news`) do not replace. Without new items, nothing is loaded."""
+    """Return the published items that the new items (`new_versions`) do not replace. Without new items, nothing is
+    loaded."""
     codes = {each["code"] for each in news}
     others = [(code, before.version) for code, before in standing.items() if code not in codes]
     return store.load_versions(session, others) if news else []
 
 
 def require_right(news: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]]) -> None:
-    """Raise `BrokenCatalogue` if the new items (`news`) would break a rule, alone or together with the published
-    ones."""
+    """Raise `BrokenCatalogue` if the new items (`new_versions`) would break a rule, alone or together with the
+    published ones."""
     faults = rules.faults_of(news, others)
     if faults:
         raise BrokenCatalogue(faults)

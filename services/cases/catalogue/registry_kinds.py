@@ -15,7 +15,7 @@ _OF_FORM: Final = ("x-show-if", "x-document", "x-not-after")
 
 
 def kind_of(catalogue: Catalogue, paper: str) -> Kind | None:
-    """Return what an answer about this paper looks like, or None if nothing describes it."""
+    """Return what an answer about this kind of document looks like, or None if nothing describes it."""
     if paper in all_kinds():
         return all_kinds()[paper]
     issuer = catalogue.issuer_of(paper)

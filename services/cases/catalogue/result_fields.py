@@ -34,7 +34,7 @@ def is_free_entry(field: Mapping[str, Any]) -> bool:
 
 
 def known_in(description: Mapping[str, Any]) -> Fields:
-    """Return every field that a result of this item may have, also one of a former version."""
+    """Return every field that a result of this item may have, also one of a previous version."""
     return {**description.get("form", {}).get("properties", {}), **granted_in(description)}
 
 

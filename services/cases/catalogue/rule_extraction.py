@@ -1,4 +1,4 @@
-"""Separates the rules of a service item from its texts, so that a change of wording does not disturb applicants."""
+"""Extracts the rules of a service item, without its texts, so that a change of wording does not disturb applicants."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Service items in YAML files: those that are shipped, and an operator's own."""
+"""Loads service items from YAML files: those that are shipped, and an operator's own."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Checks an application for a single case."""
+"""Validates an application for a single case."""
 
 from __future__ import annotations
 
@@ -90,8 +90,8 @@ def require_offered(
     """Return the item of an application if this actor may file it. Otherwise raise an error that says why not.
 
     `is_joint` says whether the caller files joint items or single ones. If the form was filled in for an older version
-    of the item, the error says so. Otherwise the applicant would only see faults of single answers. `begun` is the item
-    in the version that was filled in, if only words have changed since. Then the application is filed under that
+    of the item, the error says so. Otherwise the applicant would only see errors of single answers. `begun` is the item
+    in the version that was filled in, if only wording have changed since. Then the application is filed under that
     version, because the applicant has answered its questions.
     """
     roles.require_mandate_for(actor, asked.item)

@@ -1,4 +1,4 @@
-"""Actions on a case. Everything that follows from an action is done in the same transaction."""
+"""Runs an action of the state machine on a case. All its side effects happen in the same transaction."""
 
 from __future__ import annotations
 
@@ -63,8 +63,8 @@ def act_on_case(
     staff.remember(tx)
     unread = applicant_conflicts.events_unread(tx, case, action, versions)
     if (text is None and actions.is_in_hand(case, tx.actor, action)) or _is_done(tx, item, case, action, form, unread):
-        # a client that repeats a request after a lost answer sends the old version; RFC 9110, section 13.1.1, lets us
-        # answer that the action is done
+        # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
+        # respond that the action is done
         return case_view(case, tx.catalogue) | staff.told_to_system(case, tx.actor)
     try:
         change = actions.act(
@@ -111,7 +111,7 @@ def _is_done(
     if not applicant_conflicts.is_done(action, unread):
         return False
     if action == "finish_step":
-        # if the case waits now, the step that was finished meanwhile is another one
+        # if the case waits now, the step that was finished in the meantime is another one
         return item.procedure.awaited(case.step, case.status) is None
     return form is None or bool(validation.as_filed(form, item.validator) == store.load_form(tx.session, case.number))
 
@@ -144,9 +144,9 @@ def _require_known(
 def _lacking(
     tx: Transaction, item: ServiceItem, case: Case, action: str, asked: action_context.Details, form: object
 ) -> list[Fault]:
-    """Return a fault for everything that staff have asked for and that has not been handed in."""
+    """Return an error for everything that staff have asked for and that has not been handed in."""
     if action == "supply" and tx.actor.channel == COUNTER and asked.seen is None:
-        # programs at a counter have always supplied paper documents without naming them, and that must keep working
+        # API clients at a counter have always supplied paper documents without naming them, and that must keep working
         return []
     return outstanding.faults_of_answer(tx.session, case.number, item, form, asked.seen or ())
 
@@ -154,8 +154,8 @@ def _lacking(
 def _take_answer(
     tx: Transaction, item: ServiceItem, case: Case, change: Change, form: Any, lacking: list[Fault]
 ) -> Change:
-    """Save the corrected form, if the applicant has sent one. Raise one `InvalidInput` with all faults of the form and
-    everything that is `lacking`.
+    """Save the corrected form, if the applicant has sent one. Raise one `InvalidInput` with all errors of the form and
+    the `missing_errors`.
 
     Return the change. Its details list the consents that have ended because answers were corrected.
     """
@@ -183,7 +183,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> 
 
 
 def _follow(tx: Transaction, item: ServiceItem, change: Change, action: str, said: issuance.Said) -> None:
-    """Do everything else that a change of a case causes.
+    """Apply the side effects of a change of a case.
 
     This concerns results, checks of declarations, other parts of a joint case, reminders, and the next date when
     something is due.

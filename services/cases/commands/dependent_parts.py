@@ -1,4 +1,4 @@
-"""Begins the parts of a joint case that waited for another part. Each part begins only once.
+"""Begins the dependent parts of a joint case: those that waited for another part. Each part begins only once.
 
 This happens in the transaction of the decision, so it cannot be lost after a part was approved. Every transaction locks
 the row of the joint case first and then the case. So two decisions at the same time run one after the other, and the
@@ -54,8 +54,8 @@ def begin_part(
     """File one part of a joint case. Its item keeps the version that it had when the joint case was filed.
 
     `by` is the applicant or the platform. `filed_hall` is set if the joint case was filed at a counter in another
-    region. Parts that begin later have no papers at that counter and no consents. `is_filed_with_it` says that this
-    part does not begin later.
+    region. Parts that begin later have no paper documents at that counter and no consents. `is_filed_with_it` says that
+    this part does not begin later.
     """
     form, seen = store.load_held(tx.session, joint.number, part.item)
     filing = Filing(

@@ -1,4 +1,4 @@
-"""Decides a case in one go: accepts it, and approves or refuses it."""
+"""Decides a case in one step: accepts it, and approves or refuses it."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def act_or_decide(
     versions: Versions = None,
     idempotency_key: str | None = None,
 ) -> dict[str, Any]:
-    """Do one action on a case, or all actions that lead to a decision in one go (`work.deciding.DECISIONS`). If the
+    """Do one action on a case, or all actions that lead to a decision in one step (`work.deciding.DECISIONS`). If the
     actor repeats a request that has succeeded, only return the case."""
     if idempotency.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
         return present_after(tx, number, action)
@@ -86,7 +86,7 @@ def decide_at_once(
     details: object = None,
     versions: Versions = None,
 ) -> dict[str, Any]:
-    """Accept a case, and approve or refuse it, in one go.
+    """Accept a case, and approve or refuse it, in one step.
 
     `work.deciding.acts_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in
     the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details` with the
@@ -102,7 +102,7 @@ def decide_at_once(
     if "accept" in acts:
         act_on_case(tx, number, "accept", details=details, versions=ANY_VERSION)
     said = details if isinstance(details, dict) else {}
-    # an empty `granted` says something, too
+    # an empty `granted` is meaningful, too
     of_decision = {name: said[name] for name in _OF_DECISION if said.get(name) is not None}
     return act_on_case(tx, number, acts[-1], note=note, details=of_decision or None, versions=ANY_VERSION)
 

@@ -1,8 +1,8 @@
 """Files a case for somebody whom a partner has identified.
 
-The partner's own number for the case, its `reference`, makes sure that a repeated call files nothing twice. An
+The partner's own number for the case, its `reference`, makes sure that a repeated request files nothing twice. An
 idempotency key cannot do this: it is unique for one applicant only, and the partner may have corrected the ID number
-before it calls again.
+before it retries.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from services.cases.views import case_view
 
 
 class FiledMeanwhile(Exception):
-    """Another call has used the reference at the same moment. Call `find_filed_for` in a new transaction."""
+    """A concurrent request has used the reference. Call `find_filed_for` in a new transaction."""
 
 
 def require_agreed(tx: Transaction, item: str) -> Mapping[str, str]:

@@ -1,4 +1,4 @@
-"""Enters the citizen's rating into the history of the case."""
+"""Event handler that adds the citizen's rating to the history of the case."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from services.cases.workflow.case import Case
 
 
 def take_over_rating(tx: Transaction, envelope: Envelope) -> None:
-    """Enter a new or changed rating into the shared history of its case, and tell the case's subscribers."""
+    """Enter a new or changed rating into the shared history of its case, and notify the case's subscribers."""
     rating = envelope.data
     assert isinstance(rating, RatingGiven | RatingChanged)  # noqa: S101 - on_event selects by type
     case = require_case(store.lock_case(tx.session, rating.number), rating.number)

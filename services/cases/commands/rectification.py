@@ -1,4 +1,4 @@
-"""Enters what follows a bad rating into the history of the case."""
+"""Event handler that adds the rectification after a bad rating to the history of the case."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from services.cases.transaction import Transaction
 
 
 def take_over_rectification(tx: Transaction, envelope: Envelope) -> None:
-    """Enter one step of a rectification into the shared history of the rated case, and tell the case's subscribers."""
+    """Enter one step of a rectification into the shared history of the rated case, and notify the case's
+    subscribers."""
     step = envelope.data
     assert isinstance(step, RectificationEvent)  # noqa: S101 - on_event selects by type
     case = require_case(store.lock_case(tx.session, step.number), step.number)

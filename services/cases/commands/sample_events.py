@@ -1,9 +1,10 @@
-"""Sends a subscription one event of any type, for developers who test their program on a local platform.
+"""Sends a subscription one sample event of any type, for developers who test their client on a local platform.
 
-The case or the request in the event always exists, so that a program can ask the API about it. `case.submitted` and
+The case or the request in the event always exists, so that a client can ask the API about it. `case.submitted` and
 `evidence.requested` make others act, so they really happen: a case is filed from the example of a service item. Any
-other event is made up, about the newest case or an open request. Only this subscription receives it, and the case does
-not change. A made-up event has the sequence of the last real event, so the next real event still counts as newer.
+other event is synthetic, about the newest case or an open request. Only this subscription receives it, and the case
+does not change. A synthetic event has the sequence of the last real event, so the next real event still counts as
+newer.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ _APPLICANT: Final = Actor("00000000-0000-4000-8000-000000000000", "web")
 class Told(NamedTuple):
     """An event to send to a subscription, with its sequence.
 
-    `has_happened` says that it is a real event. A real event is in the outbox already.
+    `is_real` says that it is a real event. A real event is in the outbox already.
     """
 
     event: CaseEvent | EvidenceEvent
@@ -82,7 +83,7 @@ def _of_case(tx: Transaction, kind: type[CaseEvent], subscription: Subscription)
 def _of_evidence(tx: Transaction, kind: type[EvidenceEvent], subscription: Subscription) -> Told:
     """Return an event about a request for evidence that the owner of the subscription can answer.
 
-    If no service item fetches anything from the owner, there is no such request, and the event has a made-up one.
+    If no service item fetches anything from the owner, there is no such request, and the event has a synthetic one.
     """
     owner = subscription.owner
     source_kind = ORGANISATION if tx.actor.organisation else DEPARTMENT

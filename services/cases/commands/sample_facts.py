@@ -1,4 +1,4 @@
-"""Plausible facts for events that developers trigger although nothing happened."""
+"""Sample data: plausible facts for test events that developers trigger although nothing happened."""
 
 from __future__ import annotations
 
@@ -57,5 +57,5 @@ def facts(event: type[Event], case: Case, item: ServiceItem, now: datetime) -> d
 
 
 def role_of(event: type[Event]) -> str:
-    """Return the role of the person or program whose action causes events of this type."""
+    """Return the role of the person or client whose action causes events of this type."""
     return next((action.by[0] for action in ACTIONS.values() if event in action.events), SYSTEM)

@@ -1,4 +1,4 @@
-"""Files a case, from a checked application or from a draft."""
+"""Submits (files) a case, from a checked application or from a draft."""
 
 from __future__ import annotations
 

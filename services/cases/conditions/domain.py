@@ -1,5 +1,5 @@
-"""The rules of an item's `conditions`: how long ago a day must be, an age, or a certificate that one must or must not
-hold.
+"""The eligibility rules in an item's `conditions`: how long ago a day must be, an age, or a certificate that one must
+or must not hold.
 
 This module uses no clock and no database. If the answer to a condition is not known, the condition counts as met.
 """
@@ -26,8 +26,8 @@ HELD: Final = "held"
 class Hindrance:
     """A condition that the person does not meet. `starts` is the first day on which they will meet it, if there is one.
 
-    `field` is the field of the form whose answer decides the condition. `paper` is the kind of certificate that decides
-    it.
+    `field` is the field of the form whose answer decides the condition. `certificate_type` is the kind of certificate
+    that decides it.
     """
 
     reason: str

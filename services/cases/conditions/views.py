@@ -1,4 +1,4 @@
-"""The conditions that a person does not meet, as plain JSON for pages and programs."""
+"""The conditions that a person does not meet (`hindrances` in responses), as plain JSON for pages and API clients."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An officer asks for an opinion, whoever is asked gives it, and questions end.
+"""The use cases of consultations: an officer asks for an opinion, whoever is asked gives it, and questions end.
 
 The case and its clock stay as they are, and so does who has it. While a question is open, `Case.advisers` lets those
 who are asked read the case.
@@ -171,13 +171,13 @@ def may_end(actor: Actor, case: Case, opinion: Opinion) -> bool:
 
 
 def pass_day(tx: Transaction, due: Due) -> None:
-    """End a question whose last day is over, and tell whoever needs to know."""
+    """End a question whose last day is over, and notify whoever needs to know."""
     case = case_changes.lock_or_put_off(tx, due.data["number"], DAY, due)
     if case is None:
         return
     found = next((each for each in _open(tx, case) if each.id == due.key), None)
     if found is None or case.status in states.ENDED:
-        # a replica of the former release may have ended the case, which does not know the question
+        # a replica of the previous release may have ended the case, which does not know the question
         follow(tx, case)
         return
     store.end(tx.session, found, MISSED, tx.now, None, None)
@@ -228,7 +228,7 @@ def _tell_adviser(tx: Transaction, case: Case, opinion: Opinion) -> None:
 
 
 def _tell_of_end(tx: Transaction, event: type[WorkNotice], case: Case, opinion: Opinion) -> None:
-    """Tell the officer who has the case now, because they decide it. If nobody has it, tell whoever has asked."""
+    """Notify the officer who has the case now, because they decide it. If nobody has it, notify whoever has asked."""
     if case.officer is None:
         _tell(tx, event, case, opinion.asked_from, opinion.asked_by)
     else:

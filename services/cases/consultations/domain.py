@@ -1,4 +1,5 @@
-"""What an opinion on a case is, and how a question for one ends. This module uses no clock and no database."""
+"""The rules of consultations: what an opinion on a case is, and how a question for one ends. This module uses no clock
+and no database."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What staff see of opinions: on the page of the case, and in the worklist of those who are asked."""
+"""What staff see of consultations: on the page of the case, and in the worklist of those who are asked."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from services.cases.workflow.deadlines import answer_day
 
 
 def get_asking(tx: Transaction, number: str) -> dict[str, Any]:
-    """Return the data for the page on which an officer asks for an opinion: whom they can ask, the usual last day
+    """Return the data for the page on which an officer asks for an opinion: whom they can ask, the default last day
     (`until`), and the `latest` one if there is any. Raise the same errors as `commands.ask`."""
     case = store.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:

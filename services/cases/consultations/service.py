@@ -1,4 +1,4 @@
-"""The entrypoints of opinions."""
+"""The entrypoints of consultations (opinions)."""
 
 from __future__ import annotations
 

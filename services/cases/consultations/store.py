@@ -1,4 +1,4 @@
-"""The table of opinions."""
+"""The table of consultations, `opinions`."""
 
 from __future__ import annotations
 

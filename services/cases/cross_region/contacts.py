@@ -1,5 +1,5 @@
-"""Finds whom people can call and where they can go: the department of an item or a case, and the halls of its
-region."""
+"""Contact details: whom people can call and where they can go: the department of an item or a case, and the halls of
+its region."""
 
 from __future__ import annotations
 
@@ -30,7 +30,8 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
 def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:
     """Return the contacts of a case, as `contacts_of` does. `halls` are where the applicant collects the result.
 
-    If a hall took the case for another region, the result is collected at that hall, because the papers go back there.
+    If a hall took the case for another region, the result is collected at that hall, because the paper documents go
+    back there.
     """
     found = contacts_of(places, case.department, case.region)
     filed = places.halls.get(case.filed_hall or "")

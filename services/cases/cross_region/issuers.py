@@ -12,8 +12,8 @@ from services.cases.cross_region.places import Places
 class Issuer:
     """An authority as results name it. `name` is None if only its code is known.
 
-    `official_code` is its code in official lists, and `seal` is the name that the seal service has for its seal. Both
-    come from the tenant's file of places.
+    `official_code` is its code in official lists, and `seal` is the name that the seal service has for its official
+    seal. Both come from the tenant's file of places.
     """
 
     authority: str

@@ -1,5 +1,5 @@
-"""The tenant's places as this service uses them: which department works where, how to reach it, and the names of
-regions."""
+"""The tenant's directory of regions, offices and halls (its places file) as this service uses them: which department
+works where, how to reach it, and the names of regions."""
 
 from __future__ import annotations
 

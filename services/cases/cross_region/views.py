@@ -1,5 +1,5 @@
-"""The record of who had the papers of a case, and when. It is taken from the history, for everybody who may see the
-case."""
+"""The chain of custody: who had the paper documents of a case, and when. It is taken from the history, for everybody
+who may see the case."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ TRAIL: Final = ("case.passed-on", "case.papers-received", "case.papers-returned"
 
 
 def cross_region_view(case: Case, history: Sequence[dict[str, Any]], places: Places) -> dict[str, Any] | None:
-    """Return where the papers of a case are, and who passed them on.
+    """Return where the paper documents of a case are, and who passed them on.
 
     Return None for a case that was filed where it is decided and was never passed on.
 
@@ -26,7 +26,7 @@ def cross_region_view(case: Case, history: Sequence[dict[str, Any]], places: Pla
     if case.papers is None and not trail:
         return None
     if case.filed_hall:
-        # the first handover: the applicant, whose identity was checked, gives the papers to the hall
+        # the first handover: the applicant, whose identity was checked, gives the paper documents to the hall
         trail = [entry for entry in history if entry["event"] == FILED] + trail
     return {
         "filed_hall": _place(case.filed_hall, places) if case.filed_hall else None,

@@ -67,7 +67,7 @@ def require_free(
     handed_in: Collection[str],
     demanded: Collection[str] = (),
 ) -> None:
-    """Check that these documents may be declared. Raise `InvalidInput` with a fault for each that may not.
+    """Check that these documents may be declared. Raise `InvalidInput` with an error for each that may not.
 
     Documents that were handed in or that staff have demanded may not be declared. Somebody who has made a false
     declaration may not declare anything.

@@ -87,9 +87,9 @@ def check_days(item: Mapping[str, Any]) -> int:
 
 
 def faults_of_barred(documents: Iterable[str], *, is_own: bool) -> list[Fault]:
-    """Return the faults for a person who may not declare.
+    """Return the errors for a person who may not declare.
 
-    Only that person learns the reason. Somebody who acts for them is told just that the documents are needed.
+    Only that person learns the reason. Somebody who acts for them only learns that the documents are needed.
     """
     if is_own:
         return [Fault(pointer="/declarations", rule="declaration.barred", value=True)]

@@ -17,7 +17,7 @@ from services.cases.workflow.roles import is_competent
 
 
 def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
-    """Return the time limit or the outcome of a case's check.
+    """Return the deadline or the outcome of a case's check.
 
     `may_record` says whether the reader may enter the outcome.
     """
@@ -33,7 +33,7 @@ def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
 
 
 def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
-    """List approved cases of the officer's department with unchecked declarations, by the date of their limit."""
+    """List approved cases of the officer's department with unchecked declarations, by their deadline."""
     size, today = require_limit(limit), day_of(tx.now)
     rows = store.list_to_check(tx.session, tx.actor.department or "", area_of(tx.actor), _place(cursor), size + 1)
     return page(

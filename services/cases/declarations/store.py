@@ -85,7 +85,7 @@ def list_of_case(session: Session, number: str) -> list[Declaration]:
 def list_of_joint(session: Session, joint: str) -> dict[str | None, list[Declaration]]:
     """Map the case number of each part to its declarations.
 
-    The key `None` has the declarations that are kept for parts which have not begun.
+    The key `None` has the declarations that are stored for parts which have not begun.
     """
     found: dict[str | None, list[Declaration]] = {}
     for number, *said in session.execute(_OF_JOINT, {"joint": joint}):
@@ -154,7 +154,7 @@ def drop_check(session: Session, number: str) -> None:
 def list_to_check(
     session: Session, department: str, area: str | None, behind: tuple[date, str] | None, most: int
 ) -> list[tuple[date, Case]]:
-    """List cases with the limit for their check, the earliest first. `area` is the beginning of a region's code."""
+    """List cases with the deadline for their check, the earliest first. `area` is the beginning of a region's code."""
     values: dict[str, Any] = {"department": department, "most": most}
     values |= {"area": area} if area else {}
     values |= {"due_on": behind[0], "number": behind[1]} if behind else {}

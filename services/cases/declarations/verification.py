@@ -1,4 +1,4 @@
-"""Checks declarations after the decision, within a time limit. A false declaration revokes the result."""
+"""Verifies declarations after the decision, by a deadline. A false declaration revokes the result."""
 
 from __future__ import annotations
 
@@ -49,9 +49,9 @@ def follow(tx: Transaction, item: ServiceItem, case: Case, action: str) -> None:
 
 
 def count_anew(tx: Transaction, due: Due) -> None:
-    """Count the time limit of a check again, because the calendar has changed.
+    """Recalculate the deadline of a check, because the calendar has changed.
 
-    If another transaction has locked the case, the limit stays as it is.
+    If another transaction has locked the case, the deadline stays as it is.
     """
     case = cases.lock_case_at_once(tx.session, due.key)
     check = store.load_check(tx.session, due.key)
@@ -116,6 +116,6 @@ def pass_limit(tx: Transaction, due: Due) -> None:
     """Enter into the history that nobody checked the declarations in time."""
     case = lock_or_put_off(tx, due.key, LIMIT, due)
     check = store.load_check(tx.session, due.key)
-    # a new calendar may have moved the limit to a later day, but a limit that has passed is never moved
+    # a new calendar may have moved the deadline to a later day, but a deadline that has passed is never moved
     if case is not None and check is not None and not check.outcome and end_of(check.due_on) <= tx.now:
         enter(tx, case, CaseDeclarationOverdue, SYSTEM, due_on=check.due_on.isoformat())

@@ -1,7 +1,7 @@
-"""Finds the documents that the platform fetches although the applicant could also hand them in. Such a document is not
-missing.
+"""Finds the documents that the platform fetches from their sources although the applicant could also hand them in. Such
+a document is not missing.
 
-Most items have no such documents. For these items, the database is not asked.
+Most items have no such documents. For these items, the database is not queried.
 """
 
 from __future__ import annotations

@@ -48,7 +48,7 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
 def _for_reader(tx: Transaction, parts: Sequence[Part], there: Collection[str]) -> dict[str, Any]:
     """Return the descriptions of the documents that open parts of the joint case still ask for.
 
-    They are followed by documents that were handed in (`there`) for parts that have ended.
+    They are followed by documents that were handed in (`handed_in`) for parts that have ended.
     """
     asked = of_case(tx, parts, is_open=True)
     known = {each["code"] for each in asked["documents"]}

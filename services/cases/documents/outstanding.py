@@ -56,11 +56,11 @@ def list_outstanding(
 def faults_of_answer(
     session: Session, number: str, item: ServiceItem, form: object, seen: Collection[str]
 ) -> list[Fault]:
-    """Return a fault for every document and answer of the last request that is still missing.
+    """Return an error for every document and answer of the last request that is still missing.
 
     `form` is the form that comes with the answer, if any. `seen` are documents that the counter has on paper. If the
-    case came from another system, its certificate may need answers that nobody has asked for. Staff could not ask for
-    them later, so they count as asked for, too.
+    case was imported from a legacy system, its certificate may need answers that nobody has asked for. Staff could not
+    ask for them later, so they count as asked for, too.
     """
     history = store.load_history(session, number)
     requests = requests_in(history)
@@ -80,7 +80,7 @@ def faults_of_answer(
 
 
 def _faults_of(session: Session, number: str, lacking: Sequence[str]) -> list[Fault]:
-    """Return a fault for each missing document. It says whether to finish an upload, to replace a file, or to add
+    """Return an error for each missing document. It says whether to finish an upload, to replace a file, or to add
     one."""
     coming, there = attachments.list_uploading(session, number), attachments.list_handed_in(session, number)
     faults = []
@@ -121,7 +121,7 @@ def list_lacking(tx: Transaction, listed: Sequence[Case]) -> dict[str, list[str]
 
 
 def lacking(tx: Transaction, listed: Sequence[Case], there: Iterable[Mapping[str, Any]]) -> dict[str, list[str]]:
-    """Return for each case the documents that the applicant still has to provide. `there` are the rows of `THERE`.
+    """Return for each case the documents that the applicant still has to provide. `rows` come from `THERE`.
 
     For these, staff have neither a file, an original, a declaration nor evidence. The photo that a certificate shows
     has to be a file.
@@ -145,10 +145,10 @@ def lacking(tx: Transaction, listed: Sequence[Case], there: Iterable[Mapping[str
 
 
 def require_seen(session: Session, case: Case, item: Mapping[str, Any], details: Details) -> None:
-    """Check that a clerk who says which originals they have seen has not forgotten any paper without a file.
+    """Check that a clerk who says which originals they have seen has not forgotten any document without a file.
 
-    Each such paper must be in `details.seen`, or in `details.missing` if it follows later. Raise `InvalidInput` for
-    each paper that is in neither list.
+    Each such document must be in `details.seen`, or in `details.missing` if it follows later. Raise `InvalidInput` for
+    each document that is in neither list.
     """
     if details.seen is None:
         return

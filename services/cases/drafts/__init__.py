@@ -1,4 +1,4 @@
 """Drafts: forms that were begun and not filed yet.
 
-The answers are stored exactly as typed, and sealed. A draft can be continued on any channel.
+The answers are stored exactly as typed, and encrypted. A draft can be continued on any channel.
 """

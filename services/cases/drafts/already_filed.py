@@ -1,4 +1,4 @@
-"""Says which case a draft has become, after the draft is gone."""
+"""The error for a draft that is already filed: it names the case that the draft has become."""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ def save_draft(
     the current revision. If others have changed the draft since `base`, the changes of both are merged by field. With
     `is_strict`, `DraftChanged` is raised in this case, and nothing is saved.
 
-    The only check is that the fields exist. Other faults are reported when the form is filed. `sources` maps fields
+    The only check is that the fields exist. Other errors are reported when the form is filed. `sources` maps fields
     that no person has typed to the source of their value, one of `catalogue.facts.SOURCES`.
 
     `save` is the id of this save (`domain.Save`), if the sender gives it one.
@@ -87,7 +87,7 @@ def begin_draft(
 ) -> dict[str, Any]:
     """Begin a draft that is filled in with what the platform knows. Answers in `form` replace known ones.
 
-    `account` is the answer of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
+    `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
     With `is_ahead`, fields are filled in even if the form will only show them after other answers.
     """
     given = _require_changes(form or {})
@@ -224,7 +224,7 @@ def file_draft(session: Session, draft: str | None, applicant: str, item: str) -
 
 
 def look_after(tx: Transaction, due: Due) -> None:
-    """Remind the owner of a draft that expires soon, or delete an expired one and tell them."""
+    """Remind the owner of a draft that expires soon, or delete an expired one and notify them."""
     draft = store.lock(tx.session, tx.seals.drafts, due.data["draft"], due.data["applicant"])
     if draft is None:
         return
@@ -244,13 +244,13 @@ def look_after_joined(session: Session, draft_id: str, applicant: str, expires_a
 
 
 def _delete(session: Session, draft_id: str, applicant: str, item: str | None = None) -> None:
-    """Delete the draft and the evidence that registers gave for it."""
+    """Delete the draft and the evidence that registries gave for it."""
     end_of_drafts(session, applicant, draft_id, item)
     store.delete(session, draft_id, applicant, item)
 
 
 def _tell(session: Session, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
-    """Tell the person about their draft. A partner is no person, and has no inbox."""
+    """Notify the person about their draft. A partner is no person, and has no inbox."""
     if roles.is_filer(draft.applicant):
         return
     told = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)

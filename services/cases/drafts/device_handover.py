@@ -1,4 +1,5 @@
-"""Continues a draft on another device. A QR code opens it there once, for a short time. It does not replace signing in.
+"""Device handover: continues a draft on another device. A QR code with a short-lived one-time token opens it there. It
+does not replace signing in.
 
 The other device must be signed in as the owner of the draft, so a stranger who photographs the code gains nothing. The
 code is stored as a hash, so somebody who reads the database gains nothing either.

@@ -1,4 +1,5 @@
-"""The rules of drafts: how changes from two channels are merged, and which answers fit a newer form.
+"""The rules of drafts: how concurrent changes from two channels are merged field by field (optimistic concurrency
+control), and which answers fit a newer form.
 
 This module uses no clock and no database.
 """
@@ -25,9 +26,10 @@ REMINDED_BEFORE: Final = timedelta(days=3)
 
 @dataclass(frozen=True, slots=True)
 class Save:
-    """Names a save of answers. `page` is the open form from which it comes, and `number` rises with each of its saves.
+    """Identifies a save of answers. `page` is the open form from which it comes, and `number` rises with each of its
+    saves.
 
-    So a form can replace what it has saved before, even if it never got the answer, and an earlier save that arrives
+    So a form can replace what it has saved before, even if it never got the response, and an earlier save that arrives
     late changes nothing. Without a `number`, each save counts as the latest one.
     """
 
@@ -64,7 +66,7 @@ class Draft:
     """A form that is still being filled in, in the version of the item with which it was begun.
 
     `revision` rises with every change. `left_over` are answers of an older form without a field in this one. `is_lost`
-    says that the answers can no longer be unsealed; the applicant then continues with an empty form.
+    says that the answers can no longer be decrypted; the applicant then continues with an empty form.
 
     `filed_as` is the newest case, or joint case, that the applicant has filed for the item since the draft was begun.
     """
@@ -206,7 +208,7 @@ def carry_over(draft: Draft, version: int, form: Mapping[str, Any], *, channel: 
 def fits(entry: Entry, schema: Mapping[str, Any]) -> bool:
     """Return whether a field can show the value: it has the right type, and is one of the choices if there are any.
 
-    Other faults do not matter here. They are reported when the form is filed.
+    Other errors do not matter here. They are reported when the form is filed.
     """
     value = entry.value
     if value is None or ("enum" in schema and value in schema["enum"]):

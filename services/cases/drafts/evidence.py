@@ -1,7 +1,7 @@
-"""Asks registers for documents while a draft is filled in, so that their answers fill in the form.
+"""Queries registries for documents while a draft is filled in, so that their responses prefill the form.
 
-The tables and rules are those of a case's evidence. Only registers are asked, because they answer while the applicant
-waits. Nobody else learns of a draft. When the draft is filed, the case takes over the evidence.
+The tables and rules are those of a case's evidence. Only registries are queried, because they respond while the
+applicant waits. Nobody else learns of a draft. When the draft is filed, the evidence moves to the case.
 """
 
 from __future__ import annotations
@@ -43,10 +43,10 @@ from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
 REGISTER: Final = "register"
-"""The source of answers in a draft that a register has given."""
+"""The source of answers in a draft that a registry has given."""
 
 MOST_ASKS_A_DAY: Final = 20
-"""The limit of requests to registers in a day, for all drafts of one person that are not filed.
+"""The daily rate limit for requests to registries, for all drafts of one person that are not filed.
 
 The limit is for the person, because a limit for each draft could be avoided by deleting drafts and beginning new ones.
 """
@@ -54,7 +54,7 @@ The limit is for the person, because a limit for each draft could be avoided by 
 
 @dataclass(frozen=True, slots=True)
 class Need:
-    """A document that a register can give for a draft.
+    """A document that a registry can give for a draft.
 
     `item` describes the item that needs it, which is a part if the draft is for a joint item. `fields` map the fields
     of that item's form to those of the draft.
@@ -66,7 +66,7 @@ class Need:
 
     @property
     def keys(self) -> list[str]:
-        """The fields of the draft that the register needs to find the document."""
+        """The fields of the draft that the registry needs to find the document."""
         return [self.fields[field] for field in self.source.keys.values()]
 
     @property
@@ -83,18 +83,18 @@ class Need:
         return {field: draft.form[name] for field, name in self.fields.items() if name in draft.form}
 
     def is_met_by(self, draft: Draft, content: Content) -> bool:
-        """Return whether the register found the document with the same answers that the draft has now."""
+        """Return whether the registry found the document with the same answers that the draft has now."""
         return fits(self.source, self.form_of(draft), content)
 
 
 def list_of_draft(
     tx: Transaction, draft: Draft, item: ServiceItem, offered: Sequence[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Return every document that a register can give or has given for the draft. Items without such documents need no
+    """Return every document that a registry can give or has given for the draft. Items without such documents need no
     query.
 
     `offered` are the documents that can be fetched now (`offering.described`). If somebody acts for the applicant,
-    their access to the registers' answers is logged.
+    their access to the registries' responses is logged.
     """
     sources = sources_for(tx, item)
     if not sources:
@@ -112,22 +112,22 @@ def list_of_draft(
 
 
 def askable(tx: Transaction, item: ServiceItem) -> dict[str, Need]:
-    """Map the documents that registers can give now to what each register needs for that."""
+    """Map the documents that registries can give now to what each registry needs for that."""
     offered = {each["document"] for each in fetchable_documents.described(tx, item.description)}
     needs = sources_for(tx, item).items() if offered else ()
     return {document: need for document, need in needs if document in offered and _has_register(tx, need.source)}
 
 
 def list_statuses(tx: Transaction, draft_id: str) -> dict[str, str]:
-    """Map the documents that registers were asked for to the status of each request."""
+    """Map the documents that registries were asked for to the status of each request."""
     draft, _ = _lock(tx, draft_id)
     return {document: evidence.status for document, (evidence, _) in evidence_of(tx, draft.id).items()}
 
 
 def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[str, Any]) -> dict[str, Any]:
-    """Record the applicant's consent and ask the register.
+    """Record the applicant's consent and query the registry.
 
-    The register finds the document by some of the `answers`. These are saved in the draft; all others are ignored. A
+    The registry finds the document by some of the `answers`. These are saved in the draft; all others are ignored. A
     repeated consent changes nothing, unless nothing was found or these answers have changed.
     """
     draft, item = _lock(tx, draft_id)
@@ -155,7 +155,7 @@ def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[s
 
 
 def decide(tx: Transaction, draft_id: str, document: object, act: object) -> dict[str, Any]:
-    """Record the applicant's decision about a register's answer.
+    """Record the applicant's decision about a registry's response.
 
     They can `use` it to fill in the form, `decline` it, or `withdraw` the consent.
     """
@@ -219,7 +219,7 @@ def _hand_over(
     if own.status == domain.ASKED and own.due_at and own.due_at <= tx.now and not own.is_asked_too_often:
         own = ask_source(tx, case, own, source, content.keys, tx.actor)
     elif own.status == domain.ASKED:
-        # the register is still being asked, and its answer will count for the case
+        # the registry request is still pending, and its response will count for the case
         due = due_at(tx, source, case.region, own.asked_at)
         own = replace(own, sequence=own.sequence + 1, due_at=max(own.due_at or due, due))
         tell_request(tx, case, own, source, tx.actor)
@@ -241,7 +241,7 @@ def _ask(tx: Transaction, need: Need, evidence: Evidence, keys: Mapping[str, str
 
 
 def _withdraw(tx: Transaction, draft: Draft, need: Need, evidence: Evidence) -> Evidence:
-    """End the consent. Delete the register's answer, and the values that it has filled in."""
+    """End the consent. Delete the registry's response, and the values that it has filled in."""
     withdrawn = domain.withdrawn(evidence)
     store.end_consent(tx.session, evidence.id, WITHDRAWN, tx.now)
     store.save_content(tx.session, tx.seals.evidence, evidence.id, None)
@@ -263,7 +263,7 @@ def _fill_in(tx: Transaction, draft: Draft, item: ServiceItem, need: Need, conte
 
 
 def _require_keys(need: Need, draft: Draft, item: ServiceItem) -> None:
-    """Raise `InvalidInput` if answers that the register needs are missing or wrong, because it would find nothing."""
+    """Raise `InvalidInput` if answers that the registry needs are missing or wrong, because it would find nothing."""
     faults = _faults_by_field(draft.form, item)
     missing = {name: validation.fault(f"/form/{validation.escaped(name)}", "required", True) for name in need.keys}
     wrong = [faults.get(name) or missing[name] for name in need.keys if name in faults or name not in draft.form]
@@ -272,7 +272,7 @@ def _require_keys(need: Need, draft: Draft, item: ServiceItem) -> None:
 
 
 def _fields_of_keys(need: Need, item: ServiceItem) -> list[str]:
-    """Return the fields of the draft whose answers the register gets.
+    """Return the fields of the draft whose answers the registry gets.
 
     If one of them is the number of a document, the field that says which kind of document it is follows.
     """
@@ -290,7 +290,7 @@ def _faults_by_field(form: Mapping[str, Any], item: ServiceItem) -> dict[str, Fa
 
 
 def sources_for(tx: Transaction, item: ServiceItem) -> dict[str, Need]:
-    """Map each document that a register could give for the draft to what is needed to ask for it.
+    """Map each document that a registry could give for the draft to what is needed to ask for it.
 
     If several parts of a joint item need a document, it is requested for the first one.
     """
@@ -339,11 +339,11 @@ def _view(
 ) -> dict[str, Any]:
     """Describe one document for the applicant, and what they can do about it now.
 
-    `keys` are the fields of the form whose answers the register gets. `asked` are the fields that must be filled in
-    before that. `filled` are the fields that the register has filled in. `own` are those of the `keys` that can have
-    the applicant's own ID number, because the paper names its holders. `issued_by` is the name of the issuer, if the
-    paper has it. `is_changed` says that the answers in `keys` have changed since the request. `check` compares the form
-    with the register's answer.
+    `keys` are the fields of the form whose answers the registry gets. `asked` are the fields that must be filled in
+    before that. `filled` are the fields that the registry has filled in. `own` are those of the `keys` that can have
+    the applicant's own ID number, because the document names its holders. `issued_by` is the name of the issuer, if the
+    document has it. `is_changed` says that the answers in `keys` have changed since the request. `check` compares the
+    form with the registry's response.
     """
     document, source = need.source.document, need.source
     name = next(each["name"] for each in need.item["documents"] if each["code"] == document)

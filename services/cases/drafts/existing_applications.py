@@ -1,4 +1,4 @@
-"""Lists a person's open applications and valid results for a service item. People are told before they apply again,
+"""Lists a person's open applications and valid results for a service item. People are warned before they apply again,
 because an office could otherwise issue the same thing twice."""
 
 from __future__ import annotations

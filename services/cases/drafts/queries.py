@@ -27,7 +27,7 @@ from services.cases.workflow.states import COUNTER
 
 
 def list_drafts(tx: Transaction, item: str | None = None) -> dict[str, Any]:
-    """List all drafts, the last changed first. There is no paging, because there are at most `MOST_DRAFTS`."""
+    """List all drafts, the last changed first. There is no pagination, because there are at most `MOST_DRAFTS`."""
     applicant = roles.applicant_of(tx.actor)
     most = MOST_DRAFTS * draft_access.share_of(applicant.subject)
     rows = store.list_of(tx.session, applicant.subject, item, tx.now, most)
@@ -40,9 +40,10 @@ def list_drafts(tx: Transaction, item: str | None = None) -> dict[str, Any]:
 
 
 def get_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
-    """Return the draft with the version of its item with which it was begun, and the `faults` of its answers.
+    """Return the draft with the version of its item with which it was begun, and the validation errors (`faults`) of
+    its answers.
 
-    `registers` are the documents that registers can give for it (`drafts.evidence`). `hindrances` are the conditions
+    `registers` are the documents that registries can give for it (`drafts.evidence`). `hindrances` are the conditions
     that its answers do not meet. `costs` are the fees (`catalogue.costs`). The access is logged if the reader is not
     the applicant.
 

@@ -1,7 +1,7 @@
-"""The short way to file: registers fill in the draft, and the applicant only checks and files it.
+"""Quick filing: registries prefill the draft, and the applicant only checks and files it.
 
-An item offers this if its description has `confirmation`. The registers' answers are stored as evidence of the draft.
-With `drafts.evidence`, the applicant can also decline them.
+An item offers this if its description has `confirmation`. The registries' responses are stored as evidence of the
+draft. With `drafts.evidence`, the applicant can also decline them.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from services.cases.transaction import Transaction
 
 
 def registers_of(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
-    """Describe the documents that registers can give now, so that the applicant can consent to all of them at once.
+    """Describe the documents that registries can give now, so that the applicant can consent to all of them at once.
 
     The list is empty if the item has no `confirmation`.
     """
@@ -33,10 +33,10 @@ def registers_of(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
 def begin(
     tx: Transaction, draft_id: str, item: str, account: Mapping[str, Any] | None, typed: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Begin a draft with what the platform knows, and ask every register that can give a document for it.
+    """Begin a draft with what the platform knows, and query every registry that can give a document for it.
 
-    `typed` has the applicant's answers to the fields in `found_by`. If a register needs the ID number of a paper's
-    holder and none was typed, it gets the applicant's. Raise `InvalidInput` for answers by which a register can find
+    `typed` has the applicant's answers to the fields in `found_by`. If a registry needs the ID number of a document's
+    holder and none was typed, it gets the applicant's. Raise `InvalidInput` for answers by which a registry can find
     nothing.
     """
     offered = tx.catalogue.get_online(item)
@@ -54,7 +54,7 @@ def begin(
 
 
 def fill_in(tx: Transaction, draft_id: str) -> dict[str, Any]:
-    """Fill in the draft with everything that registers have answered so far. Return the status of each document."""
+    """Fill in the draft with everything that registries have returned so far. Return the status of each document."""
     statuses = evidence.list_statuses(tx, draft_id)
     came = [document for document, status in statuses.items() if status == domain.PROVIDED]
     for document in came:

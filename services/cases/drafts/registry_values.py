@@ -1,5 +1,5 @@
-"""Keeps values from a register in a draft only while the draft still has the answers that the register searched by.
-Otherwise a corrected number would leave the name of another person in the form."""
+"""Invalidates prefilled values: a draft keeps values from a registry only while it still has the answers that the
+registry searched by. Otherwise a corrected number would leave the name of another person in the form."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ def save_draft(
     sources: Mapping[str, str] | None = None,
     save: object = None,
 ) -> dict[str, Any]:
-    """Save changed answers (`commands.save_draft`). If a register has searched by one of them, also empty the fields
-    that the register has filled in. These fields are filled in again if the former answers are restored, for example
+    """Save changed answers (`commands.save_draft`). If a registry has searched by one of them, also empty the fields
+    that the registry has filled in. These fields are filled in again if the previous answers are restored, for example
     after a typing error.
 
-    The result has these changes, too, so that open pages show them. Items without registers need no query for this.
+    The result has these changes, too, so that open pages show them. Items without registries need no query for this.
     """
     saved = drafts.save_draft(tx, draft_id, item, changes, base, is_strict=is_strict, sources=sources, save=save)
     needs = evidence.sources_for(tx, tx.item(saved["item"], saved["item_version"]))
@@ -49,13 +49,13 @@ def save_draft(
 
 
 def _has_changed(draft: Draft, need: Need) -> bool:
-    """Return whether the last save has changed an answer by which the register searches."""
+    """Return whether the last save has changed an answer by which the registry searches."""
     return any(name in draft.entries and draft.entries[name].revision == draft.revision for name in need.keys)
 
 
 def _following(draft: Draft, need: Need, content: Content) -> dict[str, Any]:
-    """Return the changes to the fields that a register fills in. If the draft has the register's search keys again,
-    empty fields get the register's values. Otherwise the fields that the register has filled in get None."""
+    """Return the changes to the fields that a registry fills in. If the draft has the registry's search keys again,
+    empty fields get the registry's values. Otherwise the fields that the registry has filled in get None."""
     if need.is_met_by(draft, content):
         said = {name: content.fields[other] for name, other in need.answers.items() if other in content.fields}
         return {name: value for name, value in said.items() if name not in draft.form}

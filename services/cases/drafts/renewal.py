@@ -36,11 +36,11 @@ _OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_
 def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
     """Begin a draft that renews a certificate of the actor, and return `{"draft", "case", "files"}`.
 
-    `files` are the files of the earlier case. The gateway attaches them to the new draft. A repeated call returns the
-    same draft. If that draft was filed, `case` is the number of its case, and no new draft begins unless the case has
-    ended without an approval, or its certificate was taken back.
+    `files` are the files of the earlier case. The gateway attaches them to the new draft. A repeated request returns
+    the same draft. If that draft was filed, `case` is the number of its case, and no new draft begins unless the case
+    has ended without an approval, or its certificate was revoked.
 
-    `account` is the answer of `identity.get_known_facts`. Raise `NotFound`, `ActionNotAllowed` if the certificate may
+    `account` is the response of `identity.get_known_facts`. Raise `NotFound`, `ActionNotAllowed` if the certificate may
     not be renewed today, `ItemNotOnline` or `TooManyDrafts`.
     """
     result, content = require_own(tx, number)
@@ -68,7 +68,7 @@ def _draft_of(tx: Transaction, result: Result) -> tuple[str, Case | None]:
     """Return the id of the draft that renews this certificate, and the case that was filed with it.
 
     The id is derived from the certificate, so that pressing the button twice begins only one draft. After a renewal
-    that ended without an approval, or whose certificate was taken back, the next renewal gets another id.
+    that ended without an approval, or whose certificate was revoked, the next renewal gets another id.
     """
     for attempt in count():
         draft = renewal.draft_of(result.id, attempt)

@@ -43,7 +43,7 @@ class DraftEntrypoints(CasesBase):
         answers: dict[str, Any] | None = None,
         id_number: str | None = None,
     ) -> dict[str, Any]:
-        """Ask a register for a document that can fill in a part of the draft.
+        """Query a registry for a document that can fill in a part of the draft.
 
         `answers` are saved in the draft first. `id_number` is the applicant's ID number as `identity` has confirmed it.
         """
@@ -61,9 +61,9 @@ class DraftEntrypoints(CasesBase):
         id_number: str | None,
         typed: dict[str, Any],
     ) -> dict[str, Any]:
-        """Begin a draft, and ask all registers that can fill in a part of it (`drafts.confirming`).
+        """Begin a draft, and query all registries that can fill in a part of it (`drafts.confirming`).
 
-        `typed` has the answers that the registers need to find the person's documents. `id_number` is the applicant's
+        `typed` has the answers that the registries need to find the person's documents. `id_number` is the applicant's
         ID number as `identity` has confirmed it.
         """
         with self.transaction(id_number) as tx:

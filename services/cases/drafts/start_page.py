@@ -1,5 +1,5 @@
-"""Prepares the page before a form: the person's drafts, their open applications and valid results for the item,
-questions about the conditions, and conditions that are not met."""
+"""The data of the start page before a form: the person's drafts, their open applications and valid results for the
+item, questions about the conditions, and conditions that are not met."""
 
 from __future__ import annotations
 

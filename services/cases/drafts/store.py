@@ -1,4 +1,4 @@
-"""The table of drafts. The answers are sealed, so a reader of the database sees only who began which draft, and
+"""The table of drafts. The answers are encrypted, so a reader of the database sees only who began which draft, and
 when."""
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ _LIST = text(
     f"SELECT {_COLUMNS}, content FROM drafts WHERE applicant = :applicant AND expires_at > :now"  # noqa: S608
     " AND (CAST(:item AS text) IS NULL OR item = :item) ORDER BY updated_at DESC, id LIMIT :most"
 )
-# without this lock two drafts begun at the same time could both take the last free place
+# without this advisory lock two drafts begun at the same time could both take the last free slot
 _ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :applicant, 0))")
 _COUNT = text(f"{_ONE_BY_ONE.text}; {ALONE}; SELECT count(*) FROM drafts WHERE applicant = :applicant")  # noqa: S608 - the names are our own
 _IS_FILED = text(
@@ -94,12 +94,12 @@ def lock_revision(session: Session, draft_id: str, applicant: str) -> int | None
 
 
 def list_of(session: Session, applicant: str, item: str | None, now: datetime, most: int) -> list[Row[Any]]:
-    """List the person's drafts, the last changed first. Their answers are still sealed (`answer_in`)."""
+    """List the person's drafts, the last changed first. Their answers are still encrypted (`answer_in`)."""
     return list(session.execute(_LIST, {"applicant": applicant, "item": item, "now": now, "most": most}))
 
 
 def answer_in(seal: Seal, draft_id: str, content: bytes, field: str) -> Any:
-    """Return one answer in the sealed content of a draft, or None."""
+    """Return one answer in the encrypted content of a draft, or None."""
     opened = seal.open_unless_lost(content, _place(draft_id))
     entry = json.loads(opened)["entries"].get(field) if opened else None
     return entry["value"] if entry else None
@@ -124,7 +124,7 @@ def begin_one(session: Session, draft_id: str, applicant: str) -> int:
 
 
 def take_turns(session: Session, applicant: str) -> None:
-    """Let only one transaction at a time begin a draft for this applicant."""
+    """Take the advisory lock that lets only one transaction at a time begin a draft for this applicant."""
     session.execute(_ONE_BY_ONE, {"applicant": applicant})
 
 

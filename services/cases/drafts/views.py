@@ -33,7 +33,7 @@ def listed_view(draft: Any, tx: Transaction) -> dict[str, Any]:
 
 
 def named_in(tx: Transaction, draft_id: str, item: str, content: bytes) -> str | None:
-    """Return whom a draft is about, if that was answered already. `content` is sealed."""
+    """Return whom a draft is about, if that was answered already. `content` is encrypted."""
     field = tx.catalogue.get(item).named_by if item in tx.catalogue else None
     answer = store.answer_in(tx.seals.drafts, draft_id, content, field) if field else None
     return answer[:LONGEST] if isinstance(answer, str) and answer else None
@@ -43,9 +43,9 @@ def draft_view(draft: Draft, tx: Transaction) -> dict[str, Any]:
     """Return the whole draft, and what a newer version of its item would change.
 
     `newer` is None or `{"version", "fits", "left_over"}`: the names of the answers that would be kept and of those that
-    would not. It is also None if only words of the item have changed. The draft's own `left_over` has answers whose
-    field is already gone. `is_lost` says that the answers can no longer be read. `sources` maps fields that were filled
-    in automatically, and not changed since, to the source of their value.
+    would not. It is also None if only the wording of the item has changed. The draft's own `left_over` has answers
+    whose field is already gone. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
+    filled in automatically, and not changed since, to the source of their value.
     """
     return listed_view(draft, tx) | {
         "form": draft.form,

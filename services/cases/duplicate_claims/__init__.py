@@ -1,1 +1,2 @@
-"""Finds other cases in which somebody asks for the same thing, such as a refund for the same invoice."""
+"""Duplicate claim detection: finds other cases in which somebody asks for the same thing, such as a refund for the same
+invoice."""

@@ -1,4 +1,4 @@
-"""Saves keyed hashes of the answers that count only once, with each filing and correction, and later for older
+"""Saves keyed hashes of the answers that count only once, with each filing and correction, and backfills them for older
 cases."""
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ def count_filed(tx: Transaction, case: Case, form: str) -> None:
 
 
 def save_corrected(tx: Transaction, case: Case, form: dict[str, Any]) -> None:
-    """Save a corrected form. From now on its answers count instead of the former ones."""
+    """Save a corrected form. From now on its answers count instead of the previous ones."""
     cases.save_form(tx.session, case.number, form)
     if tx.catalogue.counts_once(case.item):
         _count(tx, case, form)
@@ -49,12 +49,12 @@ def count_older(
 ) -> int:
     """Read the answers of cases that have no hashes yet, or not by today's rules. Return how many cases these were.
 
-    There are such cases after an upgrade, while replicas of the former release still file, and after an item was
+    There are such cases after an upgrade, while replicas of the previous release still file, and after an item was
     published that names other answers. Each transaction reads a few cases, the newest ones first, so that nobody waits
     for it. `keys` are the ids of the keys whose hashes are accepted; the default is all known keys.
 
-    `read` records how far this process has read before. With it, only newer cases and corrected ones are looked at,
-    since looking at a million cases takes seconds.
+    `read` records how far this process has read before. With it, only newer cases and corrected ones are checked, since
+    checking a million cases takes seconds.
     """
     read, count = {} if read is None else read, 0
     for item in catalogue.all():

@@ -1,4 +1,5 @@
-"""The rules for answers that count only once (`counts_once` of a service item). This module uses no database."""
+"""The rules of duplicate detection: answers that count only once (`counts_once` of a service item). This module uses no
+database."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Tells staff which other cases have the same answers, although these count only once.
+"""Warns staff of duplicate claims: other cases that have the same answers, although these count only once.
 
-Nobody is refused because of it: the other case may be a mistake, and staff decide. Applicants are never told, because
+Nobody is refused because of it: the other case may be a mistake, and staff decide. Applicants never see this, because
 the other case may be somebody else's.
 """
 
@@ -27,7 +27,7 @@ MAX_SHOWN: Final = 10
 
 
 def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """List the other cases that have the same answers as this one. Only staff and programs of the case's departments
+    """List the other cases that have the same answers as this one. Only staff and API clients of the case's departments
     get any.
 
     This costs nothing if the item names no answers that count only once.

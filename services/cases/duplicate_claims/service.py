@@ -1,4 +1,4 @@
-"""The entrypoints for cases in which somebody asks for the same thing."""
+"""The entrypoints of duplicate claim detection."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ class RepeatEntrypoints(CasesBase):
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def count_older_answers(self) -> None:
-        """Read the answers of cases that were filed before their item named any, or by the former release."""
+        """Read the answers of cases that were filed before their item named any, or by the previous release."""
         known = self.catalogue
         with self.database.transaction() as session:
             # the catalogue in memory may not have what has just woken this timer

@@ -1,5 +1,5 @@
-"""The table of answers that count only once. It has a row for each case of an item that names such answers, with keyed
-hashes of them and nothing else."""
+"""The table for duplicate detection: answers that count only once. It has a row for each case of an item that names
+such answers, with keyed hashes of them and nothing else."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ _SAVE: Final = Prepared(
     """,
 )
 _TAKE_TURNS: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('counted answers', 0))")
-# `made_by` is empty if a replica of the former release has corrected the form since
+# `made_by` is empty if a replica of the previous release has corrected the form since
 _NEXT: Final = text(
     """
     SELECT number, status, EXISTS (
@@ -131,7 +131,7 @@ def save(session: Session, number: str, made_by: str, hashes: Sequence[str]) -> 
 
 
 def take_turns(session: Session) -> None:
-    """Let only one transaction at a time read the answers of older cases."""
+    """Take the advisory lock that lets only one transaction at a time read the answers of older cases."""
     session.execute(_TAKE_TURNS)
 
 
@@ -141,7 +141,7 @@ def list_next(
     """List cases of an item, the newest first: number, status, and whether the answers were read by one of these rules.
 
     Cases before `since` are left out, unless one of them was corrected without being read. Cases that were read are
-    listed too, because a search for the next unread case could exceed the statement's time limit.
+    listed too, because a search for the next unread case could exceed the statement timeout.
     """
     asked = {"item": item, "made_by": list(made_by), "since": since, "before": before, "most": most}
     return [(number, status, is_read) for number, status, is_read in session.execute(_NEXT, asked)]

@@ -1,6 +1,6 @@
-"""The keys for answers that sources of evidence send over the message bus.
+"""The encryption keys (JWE) for answers that sources of evidence send over the message bus.
 
-Sources seal their answers for `cases` alone, so queues and dead letters show no personal data.
+Sources encrypt their answers for `cases` alone, so queues and dead letters show no personal data.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from chassis.crypto.encryption import SealedOtherwise, derive
 PURPOSE = "onehall.cases.evidence-answer"
 
 _ALGORITHMS = ("ECDH-ES", "A256GCM")
-"""The allowed algorithms for sealing an answer.
+"""The allowed algorithms for encrypting an answer.
 
 Compression (`zip`) is not allowed, because a small message could then unpack to a very large one.
 """
@@ -29,7 +29,7 @@ _ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 class AnswerKeys:
     """Derives a key pair for each request for evidence from the key of `cases`, so no key is stored.
 
-    Only readers of a request get its public key. An answer that was sealed for one request cannot be opened for
+    Only readers of a request get its public key. An answer that was encrypted for one request cannot be decrypted for
     another.
     """
 
@@ -42,7 +42,7 @@ class AnswerKeys:
         return dict(_pair(self._keys[0], evidence_id).as_dict(private=False)) | told
 
     def open(self, evidence_id: str, sealed: str) -> dict[str, Any]:
-        """Unseal an answer. Raise `SealedOtherwise` if that fails or if the content is not a JSON object."""
+        """Decrypt an answer. Raise `SealedOtherwise` if that fails or if the content is not a JSON object."""
         for key in self._keys:
             try:
                 said = json.loads(_decrypt(sealed, _pair(key, evidence_id)))

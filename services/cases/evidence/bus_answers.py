@@ -33,11 +33,11 @@ log = logging.getLogger(__name__)
 REMEMBERED: Final = timedelta(days=30)
 """How long answers are remembered, so that a repeated one is recognised.
 
-The broker, or a program that got no confirmation, sends an answer again much sooner than that.
+The broker, or a client that got no confirmation, sends an answer again much sooner than that.
 """
 
 MOST_REFUSALS: Final = 10
-"""The number of wrong answers to one request that are refused with an event within `REMEMBERED`.
+"""The number of wrong answers to one request that are refused with an event within `DEDUPLICATION_WINDOW`.
 
 If a source sends more of them, it hears nothing about the others.
 """
@@ -79,14 +79,14 @@ def receive_answer(tx: Transaction, answer_keys: AnswerKeys, envelope: Envelope)
 def _may_be_told(tx: Transaction, evidence: Evidence) -> bool:
     """Return whether another refusal may be sent to the source.
 
-    Each refusal stays in the history forever, so a faulty program gets only some.
+    Each refusal stays in the history forever, so a faulty client gets only some.
     """
     keys = (deduplication.key_of("evidence-refusal", evidence.id, str(number)) for number in range(MOST_REFUSALS))
     return any(deduplication.claim(tx.session, [key], REMEMBERED, tx.now) for key in keys)
 
 
 def _opened(answer_keys: AnswerKeys, evidence: Evidence, sealed: str) -> dict[str, Any]:
-    """Unseal an answer and return it. Raise `InvalidInput` if it cannot be unsealed or does not say which request it
+    """Decrypt an answer and return it. Raise `InvalidInput` if it cannot be decrypted or does not say which request it
     answers.
 
     It has to say that because it may have been delayed, and the request may have been repeated since.
@@ -130,7 +130,7 @@ def _refuse(tx: Transaction, evidence: Evidence, answer: str, refusal: ServiceEr
 
 
 def faults_text(faults: Iterable[Fault], fields: Collection[str]) -> str:
-    """Return faults as text such as `/valid_until:future /fields/full_name:required`.
+    """Return errors as text such as `/valid_until:future /fields/full_name:required`.
 
     The text has no values, and only field names that are in `fields`. Any other name comes from the source and may
     contain personal data.

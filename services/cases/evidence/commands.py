@@ -1,4 +1,4 @@
-"""The use cases of evidence: answers of sources, time limits, and the end of a case."""
+"""The use cases of evidence: answers of sources, deadlines, and the end of a case."""
 
 from __future__ import annotations
 
@@ -31,7 +31,8 @@ CASE_ENDED: Final = "case-ended"
 
 
 def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> dict[str, Any]:
-    """Save a source's answer to one request, sent by its program or officer. A repeated answer changes nothing."""
+    """Save a source's answer to one request, sent by its API client or officer. `said` (a released RPC parameter) is
+    the payload. A repeated answer changes nothing."""
     known = id_in(evidence_id)
     found = store.load(tx.session, tx.seals.evidence, known) if known else None
     if found is None or not source_answers.is_source(tx, found[0]):
@@ -70,12 +71,12 @@ def take_answer(tx: Transaction, evidence_id: str, given: Answer) -> Evidence:
 
 
 def _as_told(evidence: Evidence, content: Content, given: Answer) -> Answer:
-    """Return the answer, but change it to "not found" if the paper does not name the person who asked for it.
+    """Return the answer, but change it to "not found" if the document does not name the person who asked for it.
 
-    Otherwise people could get papers of others by typing what they know about them.
+    Otherwise people could get documents of others by typing what they know about them.
     """
     if given.result == domain.PROVIDED and content.is_lost:
-        # the ID number that the paper has to name can no longer be read, so the answer cannot be checked
+        # the ID number that the document has to name can no longer be read, so the answer cannot be checked
         return Answer(domain.NOT_FOUND)
     if given.result != domain.PROVIDED or content.asked_by is None:
         return given

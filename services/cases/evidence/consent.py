@@ -31,7 +31,7 @@ Ask = Callable[[Evidence, Mapping[str, str]], Evidence]
 def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
     """Record the applicant's consent for one document, and fetch it or ask its source.
 
-    A repeated consent changes nothing, unless nothing was found, or the document belongs to former answers: then the
+    A repeated consent changes nothing, unless nothing was found, or the document belongs to previous answers: then the
     source is asked again. A consent for a part of a joint case counts for all parts that need the same document.
     """
     case, form = require_own(tx, number)
@@ -42,7 +42,7 @@ def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
     found = {each.document: (each, content) for each, content in there}
     evidence, content = found.get(source.document) or (new_of(case, source), Content())
     if form_match.is_outdated(source, form, content):
-        # a replica of the former release has corrected the form
+        # a replica of the previous release has corrected the form
         evidence = form_match.end(tx, case, evidence)
     if evidence.status in domain.FETCHED:
         return {"id": evidence.id, "status": evidence.status}
@@ -138,10 +138,10 @@ def _needed_of(paper: str, catalogue: Catalogue, allowed: Allowed) -> Collection
 
 
 def is_own(tx: Transaction, applicant: str, source: Source, form: Mapping[str, Any]) -> bool:
-    """Return whether this paper may be fetched for the applicant. Without this check, people could type the ID number
-    of somebody else and read that person's papers.
+    """Return whether this document may be fetched for the applicant. Without this check, people could type the ID
+    number of somebody else and read that person's documents.
 
-    A certificate that was issued to the applicant is always allowed, whoever it is about. If the paper names its
+    A certificate that was issued to the applicant is always allowed, whoever it is about. If the document names its
     holder, the answer is checked instead (`commands.take_answer`).
     """
     return _is_about_applicant(tx, source, form) or (

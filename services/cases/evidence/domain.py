@@ -92,8 +92,8 @@ MAX_REASON: Final = 500
 class Source:
     """The source of a document: a `department` or an `organisation`, with its code. `paper` is the kind of evidence.
 
-    `keys` map each search key of the source to the form field that has its value. `is_issued_here` says that the paper
-    is the result of an item, so the applicant may hold a certificate of it.
+    `keys` map each search key of the source to the form field that has its value. `is_issued_here` says that the
+    document is the result of an item, so the applicant may hold a certificate of it.
     """
 
     document: str
@@ -116,7 +116,7 @@ class Evidence:
     `number` is its case. It is empty as long as the form is a `draft`. `sequence` counts the events of this evidence.
     If no source was asked, `origin` is where it came from and `origin_id` identifies it there. `valid_until` is the
     last valid day, or None if the source gives none. `asks` counts how often the source was asked, and `asks_before`
-    how many of these requests used former search keys.
+    how many of these requests used previous search keys.
     """
 
     id: str
@@ -161,10 +161,10 @@ class Evidence:
 
 @dataclass(frozen=True, slots=True)
 class Content:
-    """The content of evidence: personal data, which is sealed in the database, and the `keys` of the search.
+    """The content of evidence: personal data, which is encrypted in the database, and the `keys` of the search.
 
     `reason` is why the source needs the citizen, in the source's words. `asked_by` is the applicant's ID number if the
-    answer must name it. `is_lost` says that the content can no longer be unsealed.
+    answer must name it. `is_lost` says that the content can no longer be decrypted.
     """
 
     keys: Mapping[str, str] = field(default_factory=dict, repr=False)
@@ -178,7 +178,7 @@ class Content:
 class Answer:
     """An answer of a source: `fields` and `valid_until` if it is `provided`, `reason` if the source needs the citizen.
 
-    `holders` are the ID numbers of the paper's holders by field, even if `fields` may not contain them. They are not
+    `holders` are the ID numbers of the document's holders by field, even if `fields` may not contain them. They are not
     stored.
     """
 

@@ -61,9 +61,9 @@ def _views(tx: Transaction, item: Mapping[str, Any], fields: Mapping[str, str]) 
 def _is_one(one: Mapping[str, Any], other: Mapping[str, Any], *, is_later: bool) -> bool:
     """Return whether one consent covers both documents.
 
-    It does if both are the same paper from the same source with the same search keys. A filing names documents by code,
-    so the same code is enough, too. For a part that begins later (`is_later`) it is not, because `sharing` gives such a
-    part evidence by paper, not by code.
+    It does if both are the same kind of document from the same source with the same search keys. A filing names
+    documents by code, so the same code is enough, too. For a part that begins later (`is_later`) it is not, because
+    `sharing` gives such a part evidence by kind, not by code.
     """
     if one["document"] == other["document"] and not is_later:
         return True

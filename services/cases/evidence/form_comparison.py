@@ -1,7 +1,7 @@
 """Compares a case's evidence with its form. The result is shown with the evidence and saved as a row.
 
 A row has the outcome for each field but no values, because these are in the form and in the evidence. The applicant's
-explanation of differences is saved with it, sealed.
+explanation of differences is saved with it, encrypted.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ evidence_checks = Table(
     Column("evidence", Uuid(as_uuid=False), nullable=False),
     Column("compared_at", DateTime(timezone=True), nullable=False),
     Column("outcomes", JSONB, nullable=False),
-    Column("reason", LargeBinary),  # sealed
+    Column("reason", LargeBinary),  # encrypted
 )
 
 _FORMATS: Final = {"date": Method.DATE}
@@ -89,7 +89,7 @@ def note(
 
 
 def reasons_of(session: Session, seal: Seal, evidence: Iterable[Evidence]) -> dict[str, str]:
-    """Map each piece of evidence to the applicant's last explanation. It is empty if it can no longer be unsealed.
+    """Map each piece of evidence to the applicant's last explanation. It is empty if it can no longer be decrypted.
 
     An explanation for an earlier document does not count for the current one.
     """
@@ -125,10 +125,10 @@ def view(compared: tuple[Compared, ...], item: Mapping[str, Any], reason: str | 
 
 
 def _methods(paper: str, catalogue: Catalogue) -> Mapping[str, Method]:
-    """Return how each field of a paper is compared.
+    """Return how each field of a document is compared.
 
-    If the paper is a kind of evidence, the description of this kind says it. If the paper is the result of an item, it
-    follows from the types in the item's form.
+    If the document is a kind of evidence, the description of this kind says it. If the document is the result of an
+    item, it follows from the types in the item's form.
     """
     issuer = catalogue.issuer_of(paper)
     if issuer is None:

@@ -1,4 +1,4 @@
-"""Keeps evidence only as long as it belongs to the form: a paper that was found by other answers may be somebody
+"""Keeps evidence only as long as it matches the form: a document that was found by other answers may be somebody
 else's."""
 
 from __future__ import annotations
@@ -50,7 +50,7 @@ def is_outdated(source: Source | None, form: Mapping[str, Any], content: Content
 
 
 def require_fitting(act: str, source: Source | None, form: Mapping[str, Any], content: Content) -> None:
-    """Raise `ActionNotAllowed` for evidence that a replica of the former release has kept although the form was
+    """Raise `ActionNotAllowed` for evidence that a replica of the previous release has kept although the form was
     corrected."""
     if is_outdated(source, form, content):
         raise ActionNotAllowed(act, "changed")

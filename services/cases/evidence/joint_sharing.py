@@ -1,4 +1,4 @@
-"""Shares evidence between the parts of a joint case: a paper that several parts need is fetched once.
+"""Shares evidence between the parts of a joint case: a document that several parts need is fetched once.
 
 Each part has its own copy of the evidence. So each part also has its own limits by agreement, history, checks and
 access log. The joint case is locked first and then its cases, as everywhere (`commands.following`).
@@ -51,7 +51,7 @@ class Need:
     form: Mapping[str, Any]
 
     def is_for(self, paper: str, kind: str, source: str, content: Content) -> bool:
-        """Return whether the part needs this paper from this source about this person."""
+        """Return whether the part needs this kind of document from this source about this person."""
         own = self.source
         return (own.paper, own.kind, own.code) == (paper, kind, source) and fits(own, self.form, content)
 
@@ -86,7 +86,7 @@ def also_for(
 
 
 def list_unseen(tx: Transaction, joint: str) -> list[dict[str, Any]]:
-    """List the evidence that the applicant has to view, each paper once.
+    """List the evidence that the applicant has to view, each document once.
 
     `number` is the part where they view it; the decision counts for all parts.
     """
@@ -270,7 +270,7 @@ def _give(
 def _wait(session: Session, evidence: Evidence, other: Evidence) -> None:
     """Save `evidence`, which is a copy of `other` for another part.
 
-    If it waits for an answer, it gets the same time limit as `other`.
+    If it waits for an answer, it gets the same deadline as `other`.
     """
     store.save(session, evidence)
     if evidence.status == domain.ASKED:

@@ -83,7 +83,7 @@ def evidence_of(
     there = {
         each.document: (each, content)
         for each, content in store.list_of_case(tx.session, tx.seals.evidence, case.number)
-        # a replica of the former release may have kept somebody else's document when the form was corrected
+        # a replica of the previous release may have kept somebody else's document when the form was corrected
         if not (is_open and form_match.is_outdated(sources.get(each.document), form, content))
     }
     reasons = (
@@ -180,7 +180,7 @@ def list_own_evidence(
     """List the documents that the citizen has consented to, the newest first. `with_drafts` includes forms not filed
     yet.
 
-    The access is logged if the reader is somebody who acts for them, or a program of another organisation.
+    The access is logged if the reader is somebody who acts for them, or an API client of another organisation.
     """
     if not tx.actor.subject or roles.is_program(tx.actor) or tx.actor.mandate is not None:
         raise NotPermitted("list_own_evidence")

@@ -1,8 +1,8 @@
-"""Looks again at the evidence of cases whose form was corrected, by this release or an earlier one.
+"""Rechecks the evidence of cases whose form was corrected, by this release or an earlier one.
 
-Earlier releases kept evidence that was found by former answers, which may be somebody else's document. While a case is
-open, such evidence ends here, and the applicant can consent anew. If the case is decided, the decision may rest on it:
-`onehall doctor` then lists the case until somebody has looked at it.
+Earlier releases kept evidence that was found by previous answers, which may be somebody else's document. While a case
+is open, such evidence ends here, and the applicant can consent again. If the case is decided, the decision may rest on
+it: `onehall doctor` then lists the case until somebody has reviewed it.
 """
 
 from __future__ import annotations

@@ -57,7 +57,7 @@ class EvidenceEntrypoints(CasesBase):
         """Correct the applicant's form with the evidence: only the named `fields`, or all that differ.
 
         `versions` are the versions of the case that the caller has read. The corrected form is compared with the
-        `account`, the answer of `identity.get_known_facts` for the applicant.
+        `account`, the response of `identity.get_known_facts` for the applicant.
         """
         with self.transaction(account=account) as tx, evidence_queries.telling_acts(tx, number, document):
             return applicant_decisions.correct_form(tx, number, document, fields, versions)
@@ -98,7 +98,7 @@ class EvidenceEntrypoints(CasesBase):
 
     @timer(interval=10)
     def recheck_evidence(self) -> None:
-        """End evidence that belongs to former answers. Every replica does this, and finds only what the others have
+        """End evidence that belongs to previous answers. Every replica does this, and finds only what the others have
         left."""
         recheck(self.transaction)
 

@@ -111,7 +111,7 @@ def require_of_today(said: Mapping[str, Any], evidence: Evidence, content: Conte
 def _is_asked_at(said: object, evidence: Evidence) -> bool:
     """Return whether this is the time of the last request.
 
-    Programs may write the time in another format, and programs in JavaScript lose the microseconds.
+    Clients may write the time in another format, and clients in JavaScript lose the microseconds.
     """
     try:
         at = datetime.fromisoformat(str(said))

@@ -59,7 +59,7 @@ def _givers(proofs: list[str], item: Mapping[str, Any], catalogue: Catalogue) ->
 
 
 def schema_of(paper: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any]:
-    """Return the JSON Schema of an answer about this paper.
+    """Return the JSON Schema of an answer about this kind of document.
 
     It has the fields of the item or of the kind of evidence. If neither is described, any short texts are allowed.
     """
@@ -70,7 +70,7 @@ def schema_of(paper: str, catalogue: Catalogue, allowed: Collection[str] | None 
 
 
 def form_of(paper: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any] | None:
-    """Return the `properties` and `required` fields of the paper, or None if they are not described.
+    """Return the `properties` and `required` fields of the kind of document, or None if they are not described.
 
     Only fields in `allowed` are included; `None` includes all.
     """

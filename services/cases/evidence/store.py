@@ -1,4 +1,4 @@
-"""The tables of evidence and of consents. The content of evidence is personal data, so it is sealed."""
+"""The tables of evidence and of consents. The content of evidence is personal data, so it is encrypted."""
 
 from __future__ import annotations
 
@@ -170,7 +170,7 @@ def save(session: Session, evidence: Evidence) -> None:
 
 
 def save_content(session: Session, seal: Seal, evidence_id: str, content: Content | None) -> None:
-    """Save the sealed content of evidence. If `content` is None, delete what was saved."""
+    """Save the encrypted content of evidence. If `content` is None, delete what was saved."""
     sealed = None
     if content is not None:
         # unset values are left out, because a replica of the previous release does not know new names
@@ -194,7 +194,7 @@ def list_of_case(
 
 
 def list_states(session: Session, number: str, *, for_update: bool = False) -> list[Evidence]:
-    """List the evidence of a case without unsealing its content."""
+    """List the evidence of a case without decrypting its content."""
     statement = text(_STATES + (" FOR UPDATE" if for_update else ""))
     return [Evidence(*row) for row in session.execute(statement, {"number": number})]
 
@@ -238,7 +238,7 @@ def list_of_joint(session: Session, seal: Seal, joint: str) -> list[tuple[Eviden
 
 
 def list_unseen(session: Session, joint: str) -> list[Evidence]:
-    """List evidence of a joint case's parts that the applicant has not viewed yet. The content is not unsealed."""
+    """List evidence of a joint case's parts that the applicant has not viewed yet. The content is not decrypted."""
     return [Evidence(*row) for row in session.execute(_UNSEEN, {"joint": joint})]
 
 
@@ -248,7 +248,7 @@ def list_statuses_of_joint(session: Session, joint: str) -> dict[tuple[str, str]
 
 
 def list_earlier(session: Session, seal: Seal, wanted: Evidence, today: date) -> list[tuple[Evidence, Content]]:
-    """List evidence of the same paper and source that the applicant used for earlier cases and that is still valid."""
+    """List evidence of the same kind and source that the applicant used for earlier cases and that is still valid."""
     values = {"applicant": wanted.applicant, "paper": wanted.paper, "source": wanted.source}
     rows = session.execute(_EARLIER, values | {"today": today, "most": _MOST_EARLIER})
     return [_opened(row, seal) for row in rows]
@@ -257,7 +257,7 @@ def list_earlier(session: Session, seal: Seal, wanted: Evidence, today: date) ->
 def list_waiting(
     session: Session, kind: str, source: str, area: str | None, after: tuple[datetime, str] | None, most: int
 ) -> list[Evidence]:
-    """List a source's open requests, the most urgent first. The content is not unsealed.
+    """List a source's open requests, the most urgent first. The content is not decrypted.
 
     `after` is the `due_at` and the `id` of the last request on the previous page. `area` limits the list to cases that
     are decided there.
@@ -270,7 +270,7 @@ def list_waiting(
 def list_of_applicant(
     session: Session, applicant: str, before: tuple[datetime, str] | None, most: int, *, with_drafts: bool
 ) -> list[Evidence]:
-    """List the evidence that the applicant has consented to, the newest first. The content is not unsealed.
+    """List the evidence that the applicant has consented to, the newest first. The content is not decrypted.
 
     `before` is the `consented_at` and the `id` of the last entry on the previous page. `with_drafts` includes evidence
     for forms that are not filed yet.

@@ -1,1 +1,1 @@
-"""Searches that find neither a service item nor a matter of another office."""
+"""Failed searches: those that find neither a service item nor a referral to another office."""

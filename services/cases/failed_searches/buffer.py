@@ -1,5 +1,5 @@
-"""Collects in memory what people have searched for in vain, and never who it was. `service.py` saves it once a
-minute."""
+"""The in-memory buffer of failed searches: what people have searched for, and never who it was. `service.py` flushes it
+once a minute."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from chassis.domain.masking.numbers import find_numbers, to_narrow
 MOST_CHARACTERS: Final = 40
 """The length of the longest search that is collected. A longer text is a message, not a search."""
 _MOST_KEPT: Final = 10_000
-"""The limit for different searches in a minute. More than that come from a program, not from people."""
+"""The limit for different searches in a minute. More than that come from a bot, not from people."""
 
 Search = tuple[str, str]
 """The department whose items resemble the search most, or an empty text, and the words."""
@@ -21,7 +21,7 @@ _collected: Counter[Search] = Counter()
 
 
 def note(typed: str, answer: Mapping[str, Any]) -> None:
-    """Note a search, if neither an item nor another office fits it. Searches with long numbers are left out."""
+    """Record a search, if neither an item nor another office fits it. Searches with long numbers are left out."""
     is_in_vain = answer["uncertain"] or not (answer["items"] or answer["elsewhere"])
     words = " ".join(to_narrow(typed).lower().split())
     if not is_in_vain or not 1 < len(words) <= MOST_CHARACTERS or any(find_numbers(words)):
@@ -33,7 +33,7 @@ def note(typed: str, answer: Mapping[str, Any]) -> None:
 
 
 def take() -> dict[Search, int]:
-    """Return what was collected, and begin anew."""
+    """Return what was collected, and empty the buffer."""
     taken = dict(_collected)
     _collected.clear()
     return taken

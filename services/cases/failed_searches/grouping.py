@@ -1,6 +1,7 @@
-"""Groups the searches of a month that is over, by everyday words, and otherwise by the noun that most share.
+"""Groups the failed searches of a month that is over, by everyday words, and otherwise by the noun that most share.
 
-This comes before rare searches are deleted. So a rare wording counts for its group, and only the group's word is kept.
+This comes before rare searches are deleted. So a rare wording counts for its group, and only the group's word is
+stored.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ def group_searches(transaction: Open, today: date, mask: Callable[[Sequence[str]
         names = _names_of(counts, mask)
         groups: Counter[Search] = Counter()
         with transaction() as tx:
-            # another replica may have done the same meanwhile: then no row is left here
+            # another replica may have done the same in the meantime: then no row is left here
             for row in store.take_ungrouped(tx.session, month):
                 groups[row.department, names.get(row.words, row.words)] += row.count
             store.add(tx.session, month, groups, is_masked=True)

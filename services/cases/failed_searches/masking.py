@@ -1,4 +1,4 @@
-"""Masks the searches of former days. People also search for somebody's name."""
+"""Masks personal data in the failed searches of previous days. People also search for somebody's name."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def mask_searches(transaction: Open, today: date, mask: Callable[[Sequence[str]]
         masked = dict(zip(words, mask(words), strict=True))
         months: defaultdict[date, Counter[Search]] = defaultdict(Counter)
         with transaction() as tx:
-            # another replica may have done the same meanwhile: then no row is left here
+            # another replica may have done the same in the meantime: then no row is left here
             for row in store.take_unmasked(tx.session, today, words):
                 shown = masked[row.words].text
                 if shown and _A_WORD.search(shown):

@@ -1,4 +1,4 @@
-"""What people search for in vain."""
+"""Queries about failed searches: what people search for without a result."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The timers that save and mask what people have searched for in vain."""
+"""The timers that save and mask failed searches."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The table of searches without a result. A search is saved with its day; after it is masked at night, only with its
-month: under the second day until the month is over and grouped, and then under the first."""
+"""The table of failed searches. A search is saved with its day; after it is masked at night, only with its month: under
+the second day until the month is over and grouped, and then under the first."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ _LIST = text(
 
 
 def add(session: Session, since: date, searches: Mapping[Search, int], *, is_masked: bool = False) -> None:
-    # always in the same order, so that two replicas cannot wait for each other
+    # always in the same order, so that two replicas cannot deadlock
     rows = sorted(searches.items())
     values = {
         "departments": [department for (department, _), _ in rows],

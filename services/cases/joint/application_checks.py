@@ -1,4 +1,4 @@
-"""Checks a joint form as a whole, and the form of each part by its own item."""
+"""Validates a joint form as a whole, and the form of each part by its own item."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def prepare(
 ) -> JointFiling:
     """Check an application for a joint item: the joint form as a whole, and the form of each part.
 
-    Every fault names the field of the joint form where it comes from.
+    Every error names the field of the joint form where it comes from.
     """
     applicant = roles.applicant_of(actor)
     offered = require_offered(catalogue, actor, wanted, begun, is_joint=True)
@@ -132,5 +132,5 @@ def _at_its_field(part: Described, fault: Fault) -> Fault:
 
 
 def _without_doubles(faults: list[Fault]) -> Iterator[Fault]:
-    """Return the faults without duplicates, because two parts with the same question report the same fault."""
+    """Return the errors without duplicates, because two parts with the same question report the same error."""
     yield from {(each["pointer"], each["rule"]): each for each in faults}.values()

@@ -28,7 +28,7 @@ class JointEntrypoints(CasesBase):
     ) -> dict[str, Any]:
         """File a joint case.
 
-        `account` is the answer of `identity.get_known_facts` for the applicant. Gateways of the previous release send
+        `account` is the response of `identity.get_known_facts` for the applicant. Gateways of the previous release send
         only the `id_number`.
         """
         asked = Application(item, form, idempotency_key, item_version, documents, consents, declarations)

@@ -133,7 +133,7 @@ def actions_of(parts: Sequence[Part]) -> list[str]:
 
 
 def roles_of(actor: Actor, joint: JointCase, parts: Sequence[Part]) -> tuple[str, ...]:
-    """Return the actor's roles for the joint case: applicant, clerk, or officer or program of a department with a
+    """Return the actor's roles for the joint case: applicant, clerk, or officer or API client of a department with a
     part."""
     if actor.mandate is not None and not actor.mandate.covers(joint.item, joint.number):
         return ()

@@ -1,1 +1,1 @@
-"""Takes over the running cases of a department's former system, from the files that this system exports."""
+"""Data import: migrates the running cases of a department's legacy system, from the files that this system exports."""

@@ -1,4 +1,4 @@
-"""Gives a case to the officer who had it in the former system."""
+"""Assigns a case to the officer who had it in the legacy system."""
 
 from __future__ import annotations
 

@@ -33,7 +33,7 @@ class CaseFile(NamedTuple):
 
 
 class Folder(NamedTuple):
-    """`files` has the files of each case by its former number. `others` belong to none of these cases."""
+    """`files` has the files of each case by its legacy number. `others` belong to none of these cases."""
 
     files: Mapping[str, list[CaseFile]]
     others: list[Path]

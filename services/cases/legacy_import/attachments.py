@@ -1,4 +1,4 @@
-"""Adds a file of the former system to a case. It is saved as received, so the gateway checks and scans it like an
+"""Adds a file of the legacy system to a case. It is saved as received, so the gateway checks and scans it like an
 upload before anybody can read it."""
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class NewFile(NamedTuple):
 
 
 class Imported(NamedTuple):
-    """A file that an earlier run has begun to import. `fault` is why the gateway has refused it."""
+    """A file that an earlier run has begun to import. `fault` is the error for which the gateway has refused it."""
 
     id: str
     status: str

@@ -1,4 +1,4 @@
-"""Decides whether a case has ended in the former system, by its state, its end date and the table of results."""
+"""Decides whether a case has ended in the legacy system, by its state, its end date and the table of results."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _ONLY_ACCEPTANCE: Final = ("受理", "已受理", "予以受理", "受理通过"
 
 
 def find_end(row: Row, results: Sequence[Row], faults: list[Fault]) -> str | None:
-    """Return what shows that the case has ended, or None. If the files contradict each other, add a fault instead."""
+    """Return what shows that the case has ended, or None. If the files contradict each other, add an error instead."""
     state, shown = str(row.values.get(STATE, "")), f"state {row.state_word[:40]!r}"
     if status_mapping.state(state) == value_parsers.ENDED:
         return shown if row.state_word else "`always` in the file of --columns"

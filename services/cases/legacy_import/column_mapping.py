@@ -1,4 +1,4 @@
-"""Reads the file that explains another system's columns and words (`--columns`)."""
+"""Reads the column mapping (`--columns`): the file that explains a legacy system's columns and words."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ _PARTS: Final = ("columns", "items", "values", "always", "documents")
 
 
 class BrokenColumns(ValueError):
-    """The file cannot be used. The arguments are its faults."""
+    """The file cannot be used. The arguments are its errors."""
 
 
 @dataclass(frozen=True, slots=True)
 class Columns:
-    """Translates the columns and words of a former system into ours.
+    """Translates the columns and words of a legacy system into ours.
 
     - `columns` maps its columns to ours, or to `form.` and a field of the item's form.
     - `items` maps its codes or names of services to the codes of items here.
@@ -37,7 +37,7 @@ class Columns:
     documents: Mapping[str, str] = field(default_factory=dict)
 
     def meant(self, name: str) -> str | None:
-        """Return our name for a column of the former system, or None if it is unknown. A name that begins with `form.`
+        """Return our name for a column of the legacy system, or None if it is unknown. A name that begins with `form.`
         stays as it is."""
         plain = name.strip()
         return plain if plain.startswith(ANSWER) else self.columns.get(word(name))

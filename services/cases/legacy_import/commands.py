@@ -1,5 +1,5 @@
-"""Takes over running cases, some hundreds in one transaction. A repeated run returns the same cases and creates no
-duplicates."""
+"""Imports running cases, some hundreds in one transaction. The import is idempotent: a repeated run returns the same
+cases and creates no duplicates."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
 AT_ONCE: Final = 200
-"""How many cases one transaction takes over. Nobody else waits for it long."""
+"""How many cases one transaction imports. Nobody else waits for it long."""
 
 
 _NUMBERS: Final = {
@@ -40,7 +40,7 @@ _SAME_OR_OTHER: Final = "If it is the same case, remove this row. Only if it is 
 
 
 class Pair(NamedTuple):
-    """The number of a case in the former system, and its number here."""
+    """The number of a case in the legacy system, and its number here."""
 
     former: str
     number: str
@@ -48,7 +48,7 @@ class Pair(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Batch:
-    """What has become of some cases. Each is `new`, was `known` from an earlier run, or has `failed` with faults."""
+    """What has become of some cases. Each is `new`, was `known` from an earlier run, or has `failed` with errors."""
 
     new: list[Taken] = field(default_factory=list)
     known: list[Pair] = field(default_factory=list)
@@ -56,7 +56,7 @@ class Batch:
 
 
 Accounts = Mapping[str, Collection[str]]
-"""The accounts that the applicant of each case has here, by the former number."""
+"""The accounts that the applicant of each case has here, by the legacy number."""
 
 
 def prepare(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts) -> Batch:
@@ -94,7 +94,7 @@ def _list_new(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts, 
 
 
 def _load_stored(tx: Transaction, cases: Sequence[FormerCase]) -> dict[tuple[str, str], store.Known]:
-    """Return the cases that have the numbers of these, by department and former number."""
+    """Return the cases that have the numbers of these, by department and legacy number."""
     asked: dict[str, list[str]] = {}
     for former in cases:
         asked.setdefault(former.item.department, []).extend((former.number, *former.aliases))
@@ -127,7 +127,7 @@ def _faults_of_number(tx: Transaction, former: FormerCase) -> list[str]:
 
 
 def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]) -> Batch:
-    """Save these cases for these accounts. A case that another run has just taken over stays as it is.
+    """Save these cases for these accounts. A case that another run has just imported stays as it is.
 
     Each case begins with one event that causes no notification. It starts the sequence that later events of the case
     continue.

@@ -1,4 +1,4 @@
-"""Keeps what the list has for reaching an applicant: the phone number and the postal address
+"""Imports what the list has for reaching an applicant: the phone number and the postal address
 (`services.cases.contact_details`), and what they have to hand in."""
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from services.cases.transaction import Transaction
 
 
 def keep(tx: Transaction, cases: Sequence[FormerCase], numbers: Iterable[tuple[str, str]]) -> None:
-    """Save the addresses of those `cases` that are in `numbers`: pairs of the former and the new number."""
+    """Save the addresses of those `cases` that are in `numbers`: pairs of the legacy and the new number."""
     by_number = {former.number: former for former in cases}
     contact_details.save(tx, {number: _addresses_of(by_number[former]) for former, number in numbers})
 

@@ -1,7 +1,7 @@
-"""Converts a case of a former system into a case of this platform: its state, its time limits, and its history with
-real dates.
+"""Converts a case of a legacy system into a case of this platform: its state, its deadlines, and its history with real
+dates.
 
-Time limits that have already passed are stored without an event, so that only what happens later is reported and
+Deadlines that have already passed are stored without an event, so that only what happens later is reported and
 escalated. This module uses no clock and no database.
 """
 
@@ -58,7 +58,7 @@ class Entry(NamedTuple):
 
 
 class Note(NamedTuple):
-    """An internal note: what the officials of the former system wrote for each other."""
+    """An internal note: what the officials of the legacy system wrote for each other."""
 
     at: datetime
     text: str
@@ -143,7 +143,7 @@ def _accepted(case: Case, former: FormerCase, procedure: Procedure, calendar: Ca
 def _with_days(case: Case, promised: int, procedure: Procedure, calendar: Calendar, statutory: int = 0) -> Case:
     """Return the case with this number of days for the promised limit, and `statutory` more for the other one."""
     beyond = None if case.statutory_left is None else case.statutory_left + statutory
-    # it may be due soon only by the former limit
+    # it may be due soon only by the previous deadline
     stage = 0 if case.due_stage == deadlines.DUE_SOON else case.due_stage
     case = replace(case, promised_left=promised, statutory_left=beyond, due_stage=stage)
     return replace(
@@ -159,7 +159,7 @@ def _paused(case: Case, pause: Pause, procedure: Procedure, calendar: Calendar) 
         # the limits were extended, and the work has continued
         more = count_days(calendar, day_of(pause.begin), day_of(pause.end), procedure.unit)
         longer = _with_days(case, (case.promised_left or 0) + more, procedure, calendar, statutory=more)
-        # a case that was late by the former limits may be in time by these
+        # a case that was late by the previous deadlines may be in time by these
         is_late, is_beyond = (
             last is None or last < day_of(pause.begin) for last in (longer.due_on, longer.statutory_due_on)
         )
@@ -203,11 +203,11 @@ def _waiting(case: Case, pause: Pause, calendar: Calendar, rules: Rules, now: da
         return replace(case, status=states.SUSPENDED)
     today = day_of(now)
     case = replace(case, status=states.CORRECTION_REQUESTED, status_before_correction=case.status, asked_at=pause.begin)
-    # nobody knows whether the former system has reached the applicant, or has named this last day
+    # nobody knows whether the legacy system has reached the applicant, or has named this last day
     case = replace(case, reach=request_delivery.UNREACHED if pause.reason else request_delivery.UNNAMED)
     if pause.until is not None and day_of(pause.until) > today:
         return replace(case, answer_by=add_days(calendar, day_of(pause.until), 0))
-    # a day that has passed ended nothing in the former system, so the applicant gets the usual time again
+    # a day that has passed ended nothing in the legacy system, so the applicant gets the usual time again
     days = rules.answer_days
     return replace(case, answer_by=add_days(calendar, today, days), answer_from=today, answer_days=days)
 

@@ -1,4 +1,4 @@
-"""Recognises the documents of an item among those that a former system has received."""
+"""Matches the documents that a legacy system has received to those of an item."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.cases.catalogue.model import ServiceItem
 def received(item: ServiceItem, papers: Mapping[str, str], *, is_accepted: bool) -> list[str]:
     """Return the codes of the documents that the applicant need not hand in any more.
 
-    These are the ones that the former system lists. If that system has accepted the case, all required documents count
+    These are the ones that the legacy system lists. If that system has accepted the case, all required documents count
     as received, whatever their names were there. The photo that a certificate shows has to be a file here.
     """
     names = [word(name) for name in papers]
@@ -31,6 +31,6 @@ def _is_one_of(document: Mapping[str, Any], names: list[str]) -> bool:
 
 
 def in_words(papers: Mapping[str, str]) -> str:
-    """Return the list of papers as the former system has it, for staff. Its title is that of the exchanged table."""
+    """Return the list of documents as the legacy system has it, for staff. Its title is that of the exchanged table."""
     listed = (f"{name}（{count}）" if count not in ("", "1") else name for name, count in papers.items())
     return f"材料名称：{'；'.join(listed)}" if papers else ""

@@ -1,4 +1,4 @@
-"""Reads the files of a former system: text with separators, workbooks and JSON, in the tables that it has (`tables`).
+"""Reads the export of a legacy system: CSV, workbooks and JSON, in the tables that it has (`tables`).
 
 Each row keeps its file and line, so that whoever corrects the file finds it.
 """
@@ -67,7 +67,7 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Export:
-    """Everything that was read. `rows` has the rows of each table, also if it has none. `faults` are about files and
+    """Everything that was read. `rows` has the rows of each table, also if it has none. `errors` are about files and
     rows that could not be read, and `broken_sheets` about lists of cases in a workbook that lack a column. `remarks`
     name the sheets, columns and lines that are skipped."""
 

@@ -1,4 +1,4 @@
-"""Builds the form of a case from the data of a former system. That system asked other questions, so answers may be
+"""Builds the form of a case from the data of a legacy system. That system asked other questions, so answers may be
 missing."""
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _NO: Final = ("否", "无", "false", "0", "no", "n")
 
 
 def answers_of(former: FormerCase, faults: list[str]) -> dict[str, Any]:
-    """Return the answers that the item's form accepts. Add to `faults` what the files say and the form refuses."""
+    """Return the answers that the item's form accepts. Add to `errors` what the files say and the form refuses."""
     item, given = former.item, dict[str, Any]()
     fields: Mapping[str, Any] = item.description["form"]["properties"]
     for name, said in former.answers.items():

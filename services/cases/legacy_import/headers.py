@@ -1,4 +1,5 @@
-"""Finds out which table of a former system a sheet or a text file contains, and where its columns are."""
+"""Header detection: finds out which table of a legacy system a sheet or a text file contains, and where its columns
+are."""
 
 from __future__ import annotations
 
@@ -36,7 +37,7 @@ _CODE: Final = re.compile(r"(?=.*[0-9]{4})[-+*()/.,'=\"\s\w]+", re.ASCII)
 
 
 class Header(NamedTuple):
-    """The header of a table. `at` is its row among the first ones. `places` has the place of each known column. A
+    """The header of a table. `at` is its row among the first ones. `indexes` has the index of each known column. A
     column whose value is always the same has none."""
 
     table: str

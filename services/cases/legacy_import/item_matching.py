@@ -1,4 +1,4 @@
-"""Finds the service item for each case of a former system."""
+"""Matches each case of a legacy system to a service item."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _COLUMNS: Final = (*_CODES, "task_name")
 
 
 class Items:
-    """The items of the catalogue, by the codes and names that the former system has for them."""
+    """The items of the catalogue, by the codes and names that the legacy system has for them."""
 
     def __init__(self, catalogue: Catalogue, columns: Columns) -> None:
         self._catalogue = catalogue

@@ -1,4 +1,4 @@
-"""A running case of a former system, read from the rows of its tables."""
+"""A running case of a legacy system, read from the rows of its tables."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _SAID_ELSEWHERE: Final = ("申请", "申报", "收件", "登记", "受理", "办
 
 
 class Step(NamedTuple):
-    """A finished step in the former system, with what its official wrote."""
+    """A finished step in the legacy system, with what its official wrote."""
 
     at: datetime
     name: str
@@ -52,9 +52,9 @@ class Pause(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class FormerCase:
-    """A running case of the former system, as its files describe it. `number` is its number there, and `document` the
-    applicant's identity document. `papers` maps the names of what was handed in to the number of copies. `aliases` are
-    the spellings of its number under which an earlier run may have stored it."""
+    """A running case of the legacy system, as its files describe it. `number` is its number there, and `document` the
+    applicant's identity document. `documents` maps the names of what was handed in to the number of copies. `aliases`
+    are the spellings of its number under which an earlier run may have stored it."""
 
     number: str
     row: Row
@@ -97,7 +97,7 @@ class _Dates(NamedTuple):
 def read_case(
     number: str, row: Row, others: Mapping[str, Sequence[Row]], items: Items, now: datetime, faults: list[Fault]
 ) -> FormerCase | None:
-    """Return a case, or add to `faults` what prevents this."""
+    """Return a case, or add to `errors` what prevents this."""
     said = row.values
     item, document = items.find(said), plain_code(str(said.get("applyer_page_code", "")))
     faults += map(row.fault, _faults_of_person(said, document))

@@ -1,6 +1,6 @@
-"""Finds the running cases of people among all that a former system has exported.
+"""Finds the running cases of people among all that a legacy system has exported.
 
-Every other row of its list of cases is named with the reason: it is left out on purpose, or has a fault.
+Every other row of its list of cases is named with the reason: it is left out on purpose, or has an error.
 """
 
 from __future__ import annotations
@@ -36,8 +36,8 @@ class Found:
     """All that the files say.
 
     Each of the `rows` in the lists of cases is `running`, or is counted in `left_out` by the reason and named in
-    `remarks`, or is counted in `failed` and named in `faults`. `doubts` are about rows that belong to an unknown case:
-    it may have ended, so no case is surely running.
+    `remarks`, or is counted in `failed` and named in `errors`. `orphan_errors` are about rows that belong to an unknown
+    case: it may have ended, so no case is surely running.
     """
 
     rows: int = 0
@@ -197,7 +197,7 @@ def _changed_at(row: Row) -> float:
 
 
 def _number_in(row: Row, faults: list[Fault]) -> str:
-    """Return the number of the case, or an empty text with a fault."""
+    """Return the number of the case, or an empty text with an error."""
     said = str(row.values.get(NUMBER, ""))
     if ROUNDED.search(said):
         faults.append(row.fault(f"project_no {said[:40]}: a spreadsheet has rounded this number; export it as text"))

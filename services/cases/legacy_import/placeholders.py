@@ -1,5 +1,5 @@
-"""Recognises what lists write into a column of dates where there is no date: a mark, a word, or the first or last day
-that a database knows."""
+"""Recognises placeholders, which lists write into a column of dates where there is no date: a mark, a word, or the
+first or last day that a database knows."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reads the words that former systems have for the state of a case."""
+"""Maps the words that legacy systems have for the status of a case to our statuses."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Saves cases that were taken over. The number of statements does not grow with the number of cases."""
+"""Saves imported cases in bulk. The number of statements does not grow with the number of cases."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Known(NamedTuple):
 
 
 def take_turns(session: Session) -> None:
-    """Let only one transaction at a time take over cases."""
+    """Take an advisory lock, so that only one transaction at a time imports cases."""
     session.execute(_TAKE_TURNS)
 
 

@@ -1,4 +1,4 @@
-"""The tables in which former systems report their cases, with the names that their columns have.
+"""The tables in which legacy systems report their cases, with the names that their columns have.
 
 Many Chinese systems have tables that begin with `up_pro_`, and join them by the number of the case. Others have one
 list. The Chinese titles are those of these tables and of GB/T 39046-2020.

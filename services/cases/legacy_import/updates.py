@@ -1,4 +1,4 @@
-"""Adds the assignees and remarks of a corrected list to open cases that an earlier run has taken over."""
+"""Adds the assignees and remarks of a corrected list to open cases that an earlier run has imported."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class Updates:
 
 
 def prepare(tx: Transaction, cases: Sequence[FormerCase], numbers: Sequence[tuple[str, str]]) -> Updates:
-    """Find the updates of those `cases` that are in `numbers`: pairs of the former and the new number. A case on which
+    """Find the updates of those `cases` that are in `numbers`: pairs of the legacy and the new number. A case on which
     staff have acted here keeps its assignee."""
     by_former = {each.number: each for each in cases if each.assignee or each.remark}
     listed = {number: by_former[former] for former, number in numbers if former in by_former}

@@ -1,4 +1,4 @@
-"""Reads single values of a former system: times, and the words for the kind of applicant and the channel.
+"""Parses single values of a legacy system: times, and the words for the kind of applicant and the channel.
 
 This module uses no clock and no database.
 """

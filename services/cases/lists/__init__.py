@@ -1,1 +1,2 @@
-"""Lists of cases with filters, search and export. A page takes the same time however many cases there are."""
+"""Lists of cases with filters, search and export. With keyset pagination, a page takes the same time however many cases
+there are."""

@@ -1,4 +1,4 @@
-"""Assigns many cases at once, to one colleague or evenly to several."""
+"""Bulk assignment: assigns many cases at once, to one colleague or evenly to several."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ def assign_cases(
 ) -> dict[str, Any]:
     """Assign many cases to one or several colleagues.
 
-    Each case gets its own entry in the history, and each colleague is told once.
+    Each case gets its own entry in the history, and each colleague is notified once.
 
     `cases` maps at most `MOST` numbers to the versions that the officer has read. Without `cases`, the cases of a
     worklist are assigned. `among` has the `shown`, `assigned` and `cursor` of this list, as in `worklist.list_work`. If
-    it has more than `MOST` cases, `next` in the result is the cursor for the next call.
+    it has more than `MOST` cases, `next` in the result is the cursor for the next request.
 
     `given` in the result has the number of cases for each colleague. `left` has the cases that were not assigned,
     because somebody has changed or is changing them, or because none of the colleagues may take them. A case that one
@@ -51,7 +51,7 @@ def assign_cases(
     given: dict[str, list[Change]] = {each: [] for each in colleagues}
     left = []
     for number, read in versions.items():
-        # do not wait for a case that somebody works on, because all other cases would stay locked meanwhile
+        # do not wait for a case that somebody works on, because all other cases would stay locked in the meantime
         case = store.lock_case_at_once(tx.session, number)
         if case is not None and case.assignee in given:
             continue

@@ -31,11 +31,11 @@ _DONE: Final = Prepared(
 
 
 def list_done(tx: Transaction, whose: str | None, cursor: str | None, limit: int | None) -> dict[str, Any]:
-    """List what an officer has done today, the last act first: `event`, `at`, and the case. Without `whose`, this is
+    """List what an officer has done today, the last action first: `event`, `at`, and the case. Without `whose`, this is
     the reader.
 
     The rows say nothing of applicants, because the department may no longer have the case. Raise `NotPermitted` if
-    anybody but a supervisor asks for a colleague's acts.
+    anybody but a supervisor asks for a colleague's actions.
     """
     whose = whose or tx.actor.hand
     if whose != tx.actor.hand:

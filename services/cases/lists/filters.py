@@ -1,4 +1,4 @@
-"""The filters of a list. Every value is checked, and none becomes part of an SQL text."""
+"""Parses the filters of a list. Every value is validated, and none becomes part of an SQL text."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ class Wanted:
     """Only the cases of this finding (`services.cases.reports.findings`). Only those who see a department's cases use
     it."""
     stage: int | None = None
-    """Only cases whose clock runs, and whose time limit has reached this stage (`work.clock`). Only worklists use this
+    """Only cases whose clock runs, and whose deadline has reached this stage (`work.clock`). Only worklists use this
     filter."""
     assignee: str | None = None
     """The account of the officer who has the case. Only worklists use this filter."""
@@ -69,7 +69,7 @@ class Wanted:
 
 
 def read(asked: object) -> Wanted:
-    """Read filters by their names in the API's query (`from`, not `since`). Raise `InvalidInput` with every fault."""
+    """Read filters by their names in the API's query (`from`, not `since`). Raise `InvalidInput` with every error."""
     if asked is None:
         return Wanted()
     if not isinstance(asked, Mapping):
@@ -94,7 +94,7 @@ def _contradictions(values: Mapping[str, Any]) -> list[Fault]:
     if values["since"] and values["until"] and values["since"] > values["until"]:
         return [fault("/until", "minimum", values["since"].isoformat())]
     if values["sort"] == LIMIT and not set(OPEN_STATES).issuperset(values["status"]):
-        # cases that have ended have no time limit to sort by
+        # cases that have ended have no deadline to sort by
         return [fault("/sort", "openOnly", True)]
     return []
 

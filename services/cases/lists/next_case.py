@@ -60,7 +60,7 @@ _PRUNE: Final = text("DELETE FROM case_reservations WHERE until <= :now")
 def get_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | None:
     """Return the number of the case that the officer can work on next, or None if there is no other case.
 
-    `after` is the number of the current case. The next one follows it in the order of the time limits, and no colleague
+    `after` is the number of the current case. The next one follows it in the order of the deadlines, and no colleague
     works on it or has reserved it. After the last case comes the first one again. The first one is also returned if
     `after` is not one of the department's cases. With `is_first` it is always returned, because an action may have
     moved the current case far down the list. Cases that wait for the opinion of somebody else are left out.
@@ -71,7 +71,7 @@ def get_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | 
 def take_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | None:
     """Reserve the case that the officer can work on next (`get_next_work`), and return its number.
 
-    The officer's former reservation ends.
+    The officer's previous reservation ends.
     """
     staff.remember(tx)
     return _from_there_or_the_top(tx, after, is_first, _take)

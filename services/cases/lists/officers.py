@@ -43,7 +43,7 @@ _OFFICERS: Final = f"""
     ORDER BY is_system DESC, name, subject LIMIT :most_officers
 """  # noqa: S608 - the text has no user input
 LIST: Final = Prepared("officers", _OFFICERS)
-# the acts of a system are those of its officials, whose subjects begin with the system (`work.people.official_of`)
+# the actions of a system are those of its officials, whose subjects begin with the system (`work.people.official_of`)
 WHO_ACTED: Final = """
     CASE WHEN officer.is_system THEN ARRAY(
         SELECT official.subject FROM case_staff AS official
@@ -71,7 +71,7 @@ WITH_FIGURES: Final = Prepared(
 
 def views(found: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Return `subject` and `name` of each officer who has recently worked for the actor's department, and then of its
-    own systems. Systems also have `called_at`, the time of their last call.
+    own systems. Systems also have `called_at`, the time of their last request.
 
     `found` are the rows of `LIST`, or for supervisors of `WITH_FIGURES`. These also have the number of `open` and
     `overdue` cases, and how much each has `done_today` (`DONE`).

@@ -1,4 +1,4 @@
-"""Tells a partner the status of a case that it has filed for somebody."""
+"""The status of a case, for the partner that has filed it for somebody."""
 
 from __future__ import annotations
 

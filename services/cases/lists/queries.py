@@ -44,7 +44,7 @@ def list_cases(
     asked: Mapping[str, Any] | None = None,
     name: str | None = None,
 ) -> dict[str, Any]:
-    """List cases: citizens get their own, officers and programs their department's, clerks all.
+    """List cases: citizens get their own, officers and API clients their department's, clerks all.
 
     `asked` has the filters by their names in the API's query. `name` is an officer's own, which colleagues read.
     """
@@ -106,7 +106,7 @@ def scope_of(actor: Actor, what: Wanted) -> Scope:
 
 
 def require_order(what: Wanted, columns: Mapping[str, Any]) -> None:
-    """Raise `InvalidInput` for sorting by time limit without a department, because no index has this order for all
+    """Raise `InvalidInput` for sorting by deadline without a department, because no index has this order for all
     cases."""
     if what.sort == LIMIT and not columns and not (what.department or what.handler):
         raise InvalidInput([fault("/department", "required", True)])

@@ -1,4 +1,4 @@
-"""The SQL statements of lists.
+"""The SQL statements of lists, with keyset pagination.
 
 Each one reads an index in the order of the list, from the end of the last page. So a page takes the same time among ten
 cases and ten million. The text of the statements is fixed; user input is only passed as parameters.

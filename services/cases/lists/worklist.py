@@ -1,5 +1,5 @@
-"""A department's open cases: first those that the officer can work on now, and of these the most urgent. Officers start
-their work from this list."""
+"""The worklist: a department's open cases, first those that the officer can work on now, and of these the most urgent.
+Officers start their work from this list."""
 
 from __future__ import annotations
 
@@ -108,15 +108,15 @@ def list_work(
 
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
     applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
-    request has not reached (`services.cases.applicant_contact`). These are in the order of their time limits.
-    `to-check` has approved cases with unchecked declarations (`services.cases.declarations`), and `to-confirm` those
-    for which an officer waits for a colleague (`services.cases.second_officer_confirmation`). `opinions` has the cases
-    on which the actor is asked for an opinion (`services.cases.consultations`). `done` is what the actor has done today
+    request has not reached (`services.cases.applicant_contact`). These are in the order of their deadlines. `to-check`
+    has approved cases with unchecked declarations (`services.cases.declarations`), and `to-confirm` those for which an
+    officer waits for a colleague (`services.cases.second_officer_confirmation`). `opinions` has the cases on which the
+    actor is asked for an opinion (`services.cases.consultations`). `done` is what the actor has done today
     (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they have
     done.
 
-    `counts` in the answer has the number of cases for each filter, at most `MOST_COUNTED`; only supervisors get the one
-    for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
+    `counts` in the response has the number of cases for each filter, at most `MOST_COUNTED`; only supervisors get the
+    one for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
     anybody but officers, and `InvalidInput` for an unknown filter.
     """
     require_officer(tx.actor)
@@ -146,7 +146,7 @@ def _look_beside(tx: Transaction, listed: Sequence[Case]) -> Mapping[str, list[d
 
 
 def _beside(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> dict[str, Any]:
-    """Return what the answer has besides the list."""
+    """Return what the response has besides the list."""
     counts = {row["name"]: row["count"] for row in found["counts"]}
     escalated = counts.pop(ESCALATED)
     answer = {"counts": counts, "colleagues": officers.views(found["officers"])}
@@ -158,7 +158,7 @@ def _beside(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> dict[
 
 
 def list_numbers(tx: Transaction, among: Mapping[str, Any], most: int) -> tuple[list[str], str | None]:
-    """Return the numbers of the open cases that a worklist shows, at most `most`, and the cursor for the next call.
+    """Return the numbers of the open cases that a worklist shows, at most `limit`, and the cursor for the next request.
 
     `among` has `shown`, `assigned` and `cursor` as in `list_work`.
     """
@@ -201,8 +201,8 @@ def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int |
 
 
 def _days_left(case: Case, days_until: Callable[[str, date], int]) -> int | None:
-    """Return the working days that are left until the time limit, negative after it, or None if the case has no time
-    limit. `days_until` counts those until a day in a region."""
+    """Return the working days that are left until the deadline, negative after it, or None if the case has no deadline.
+    `days_until` counts those until a day in a region."""
     if case.due_on is None or case.clock_from is None:
         return case.promised_left
     return days_until(case.region, case.due_on)

@@ -1,8 +1,8 @@
 """The order of the worklist: first today's appointments, then what else the officer can do now, then what colleagues or
 a system of the department do, and last what waits for the applicant or for others.
 
-Each of these groups is in the order of the time limits. A case that waits keeps the day of its limit, so it would
-otherwise be at the top of the list.
+Each of these groups is in the order of the deadlines. A case that waits keeps its deadline, so it would otherwise be at
+the top of the list.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ class Place(NamedTuple):
     number: str = ""
 
     def __str__(self) -> str:
-        # the day says the group, too: replicas of the former release read a day and a number here
+        # the day encodes the group, too: replicas of the previous release read a day and a number here
         day = self.due_on or _NO_LIMIT
         return f"{day.replace(year=day.year + self.turn * _YEARS).isoformat()} {self.number}"
 
@@ -69,7 +69,7 @@ def read(key: str | None) -> Place:
     if key is None:
         return Place()
     said, _, number = key.partition(" ")
-    # the former release leaves out the day of a case without a time limit
+    # the previous release leaves out the day of a case without a deadline
     day = date.fromisoformat(said) if said else _NO_LIMIT
     turn = min(max((day.year - _FIRST_YEAR) // _YEARS, TODAY), WAITING)
     day = day.replace(year=day.year - turn * _YEARS)

@@ -1,6 +1,6 @@
 """What a department's own system does in the name of an official. It may do what an officer may, on cases that it has.
 
-Each of these acts is also a look at the applicant's data, by the official.
+Each of these actions is also logged as an access to the applicant's data by the official.
 """
 
 from __future__ import annotations
@@ -107,7 +107,8 @@ def hand_in_for_official(
     named = in_name_of(tx, official)
     # lock the file before its case, as everybody does
     number = attachment_access.require(tx, attachment_id, for_update=True).number or ""
-    # officers may have taken the case back while the file was on its way. From now on they wait for this transaction
+    # officers may have taken the case back while the file was being uploaded. From now on they wait for this
+    # transaction
     case = require_case(store.lock_case(tx.session, number), number)
     roles.require_visible(named.actor, case)
     file = attachments.save_part(tx, attachment_id, 0, part, length, is_last=True, outcome=outcome)
@@ -117,7 +118,7 @@ def hand_in_for_official(
 
 
 def _confirmed(tx: Transaction, named: Transaction, confirmed_by: object) -> Transaction:
-    """Return the transaction of the act. If a second official has confirmed the act, the second is the actor and the
+    """Return the transaction of the action. If a second official has confirmed it, the second is the actor and the
     first is `asked_by`, as for two officers of this platform (`taking_back`)."""
     if confirmed_by is None:
         return named
@@ -138,6 +139,6 @@ def _naming_second(refusal: NotPermitted) -> Exception:
 def _note_request(
     tx: Transaction, number: str, act: str, reason: str | None, note: str, department: str, region: str
 ) -> None:
-    """Save who has asked for the act, for the history that colleagues read."""
+    """Save who has asked for the action, for the history that colleagues read."""
     request = Request(str(uuid.uuid4()), number, act, reason, note, str(tx.asked_by), tx.now)
     requests.add_confirmed(tx.session, request, by=tx.actor.hand, department=department, region=region)

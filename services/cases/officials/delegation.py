@@ -1,4 +1,5 @@
-"""Lets an official act as an officer when a department's own system names them. Officials have no accounts here."""
+"""Delegation: lets an official act as an officer when a department's own system names them. Officials have no accounts
+here."""
 
 from __future__ import annotations
 
@@ -27,7 +28,7 @@ _ID_NUMBER: Final = re.compile(
 def in_name_of(tx: Transaction, official: object, pointer: str = OFFICIAL) -> Transaction:
     """Return the transaction with this official as the actor, and save the name for their colleagues.
 
-    `official` is `{"id", "name"}`, and `pointer` its place in what the system has sent. Raise `NotPermitted` for
+    `official` is `{"id", "name"}`, and `pointer` its JSON pointer in what the system has sent. Raise `NotPermitted` for
     anybody but a department's own case system, and `InvalidInput`.
     """
     if not tx.actor.is_case_system:

@@ -22,9 +22,9 @@ from services.cases.workflow.correction_requests import requests_in
 
 ACCEPT: Final = "accept"
 TAKE: Final = "take"
-"""The next step if the person brings the papers that an office has requested."""
+"""The next step if the person brings the documents that an office has requested."""
 CORRECT: Final = "correct"
-"""The next step if an office has requested more than papers: the form has to be filled in again."""
+"""The next step if an office has requested more than documents: the form has to be filled in again."""
 DELIVER: Final = "deliver"
 PRINT: Final = "print"
 """The next step if the result can only be downloaded: the clerk prints it."""

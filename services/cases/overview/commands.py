@@ -1,4 +1,4 @@
-"""Lets people switch off offers on the home page, and switch them on again."""
+"""Lets people switch off recommendations (offers) on the home page, and switch them on again."""
 
 from __future__ import annotations
 

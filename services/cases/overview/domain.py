@@ -1,4 +1,5 @@
-"""The rules of the home page: the order of things that wait for a person, and the items that are offered to them.
+"""The rules of the home page: the order of things that wait for a person, and the items that are recommended (offered)
+to them.
 
 This module uses no clock and no database.
 """

@@ -90,7 +90,7 @@ def limits_of(tx: Transaction, under_way: int) -> Limits:
 
 
 def whose_of(actor: Actor) -> Whose:
-    """Return whose cases the actor sees. Staff see only their own here. Raise `NotPermitted` for programs."""
+    """Return whose cases the actor sees. Staff see only their own here. Raise `NotPermitted` for API clients."""
     if not actor.subject or roles.is_program(actor):
         raise NotPermitted("get_overview")
     mandate = actor.mandate
@@ -102,7 +102,7 @@ def _is_oneself(actor: Actor) -> bool:
 
 
 def _page(tx: Transaction, rows: Sequence[Row], most: int) -> dict[str, Any]:
-    """Return the first `most` rows, and whether there are more."""
+    """Return the first `limit` rows, and whether there are more."""
     shown = [(store.case_of(row), {"named": row["named"]}) for row in rows[:most]]
     views = joint.brief_views(tx, [case for case, _ in shown])
     items = [

@@ -130,7 +130,8 @@ class Whose:
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Limits what the overview reads: how many rows of each kind, and from which time."""
+    """Limits what the overview reads: how many rows of each kind, and from which time. The names of the fields are
+    those of the SQL parameters."""
 
     now: datetime
     since: datetime

@@ -22,7 +22,7 @@ ASSURANCE: Final = 2
 class FilingAgreement:
     """An agreement by which the organisation `partner` may file cases of these items.
 
-    `reference` is the reference on the signed paper. `name` is how applicants and staff know the partner, by
+    `reference` is the reference on the signed document. `name` is how applicants and staff know the partner, by
     language.
     """
 
@@ -37,9 +37,9 @@ class FilingAgreement:
 def require_agreement(
     agreed: FilingAgreement, items: Collection[str], departments: Collection[str], now: datetime
 ) -> None:
-    """Check an agreement. `items` and `departments` are those that exist. Raise `InvalidInput` with all faults."""
+    """Check an agreement. `items` and `departments` are those that exist. Raise `InvalidInput` with all errors."""
     faults = []
-    # the events of the partner's cases have its name in the place of a department's
+    # the events of the partner's cases have its name in place of a department's
     if not is_part(agreed.partner) or agreed.partner in departments:
         faults.append(Fault(pointer="/partner", rule="owner", value=agreed.partner))
     if not 0 < len(agreed.reference) <= MAX_REFERENCE:

@@ -23,12 +23,12 @@ from services.cases.workflow.case import Case
 
 # a case that was reopened is `submitted` again, although it may have been accepted before
 _ACCEPTANCES: Final = (CaseAccepted.type, CaseProvisionallyAccepted.type)
-# these are the applicant's acts, too, if the history names the clerk who has served them
+# these are the applicant's actions, too, if the history names the clerk who has served them
 _APPLICANT_EVENTS: Final = tuple(
     each.type for each in (CaseCorrected, CaseSupplied, CaseFormCorrected, CaseDeclared, CaseStepFinished)
 )
 
-# a partner cannot consent, and its own files are older than the case, or are kept under its own account
+# a partner cannot consent, and its own files are older than the case, or are stored under its own account
 _IS_APPLICANTS: Final = text(
     """
     SELECT EXISTS (

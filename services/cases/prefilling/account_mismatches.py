@@ -24,7 +24,7 @@ def find_differing(
 ) -> list[str]:
     """Return the fields whose answers differ, in the order of the form. `form` is the JSON Schema of the form.
 
-    `account` is the answer of `identity.get_known_facts`. Fields that the person has left empty do not count.
+    `account` is the response of `identity.get_known_facts`. Fields that the person has left empty do not count.
     """
     found = []
     for name, field in form["properties"].items():

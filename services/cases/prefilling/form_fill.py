@@ -1,4 +1,4 @@
-"""Fills a form with known facts. Only answers that the form would accept are filled in."""
+"""Prefills a form with known facts. Only answers that the form would accept are filled in."""
 
 from __future__ import annotations
 

@@ -25,7 +25,7 @@ MOST_CASES: Final = 10
 def get_known_answers(tx: Transaction, item: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
     """Return the known answers to a form (`answers`), and where each of them comes from (`sources`).
 
-    Both are maps by the names of the form's fields. `account` is the answer of `identity.get_known_facts` for the
+    Both are maps by the names of the form's fields. `account` is the response of `identity.get_known_facts` for the
     person for whom the call is made.
     """
     found = known_answers(tx, item, account, {})
@@ -46,7 +46,7 @@ def known_answers(
     """Return the known answers to the fields that are not `given`. The access is logged if there are any.
 
     Facts from the account come first, then those of valid certificates, then those of the last cases. With `is_ahead`,
-    fields are filled in even if the form will only show them after other answers. Raise `NotPermitted` for programs,
+    fields are filled in even if the form will only show them after other answers. Raise `NotPermitted` for API clients,
     and for an agent whose mandate does not cover the item.
     """
     applicant = roles.applicant_of(tx.actor)

@@ -1,8 +1,8 @@
 """The codes and links for the progress of a case. They are computed with a key, so none is stored.
 
-A code has ten characters. With the key the platform computes the case number from it, so nobody has to type the number.
-Renewing a code raises the number of renewals that it contains. Codes of former releases have twelve characters, and
-need the case number.
+A code has ten characters, made by format-preserving encryption. With the key the platform computes the case number from
+it, so nobody has to type the number. Renewing a code raises the number of renewals that it contains. Codes of previous
+releases have twelve characters, and need the case number.
 
 A link is for emails. It shows the same progress as a code, but only for some time, and cannot be used for anything
 else.
@@ -24,10 +24,11 @@ from chassis.util import readable_codes, request_context
 from services.cases.case_number import filing_day, is_case_number, numbered, parts_of
 
 PROGRESS_ADDRESS: Final = Rule("progress-address", 60, timedelta(seconds=10))
-"""The limit for wrong numbers and codes from one address, for all cases. All people in a hall share one address."""
+"""The rate limit for wrong numbers and codes from one IP address, for all cases. All people in a hall share one IP
+address."""
 
 PROGRESS_CASE: Final = Rule("progress-case", 20, timedelta(minutes=1))
-"""The limit for wrong codes for one case number, from all addresses.
+"""The rate limit for wrong codes for one case number, from all IP addresses.
 
 The right code works even after that, because a stranger must not be able to lock the applicant out.
 """
@@ -88,14 +89,13 @@ class ProgressKeys:
         return readable_codes.shown(_characters(self._permutations[0].apply(place), _LENGTH))
 
     def is_right(self, number: str, renewals: int, code: str) -> bool:
-        """Return whether the code is right, in any spelling. How long the comparison takes says nothing about the
-        right code."""
+        """Return whether the code is right, in any spelling. The comparison takes constant time."""
         given = readable_codes.read(code).encode()
         right = [hmac.compare_digest(given, _former_code(key, number, renewals).encode()) for key in self._former]
         return any((*right, Opened(number, renewals) in self.open_code(code)))
 
     def open_code(self, code: str) -> list[Opened]:
-        """Return what a code of ten characters contains, in any spelling. During a key change there are two results,
+        """Return what a code of ten characters contains, in any spelling. During a key rotation there are two results,
         because each key reads another case from the same code."""
         given = readable_codes.read(code, _LENGTH)
         if len(given) != _LENGTH or not set(given) <= set(readable_codes.ALPHABET):
@@ -118,10 +118,10 @@ class ProgressKeys:
         return Opened(str(number), renewals) if filing_day(now).toordinal() <= last else None
 
     def buckets(self, number: str) -> list[Bucket]:
-        """Return the limits that count wrong attempts.
+        """Return the rate limit buckets that count wrong attempts.
 
-        There is one for the case number, if it was given, and one for the caller's address, if the call came through
-        the gateway.
+        There is one for the case number, if it was given, and one for the caller's IP address, if the request came
+        through the gateway.
         """
         address = request_context.address.get()
         of_address = [self._bucket(PROGRESS_ADDRESS, subscriber(address))] if address else []
@@ -147,7 +147,7 @@ def _opened(place: int) -> Opened:
 
 
 def _former_code(key: bytes, number: str, renewals: int) -> str:
-    """Return the code of a case as former releases made it: 59 of the 256 bits of a hash, as characters of the
+    """Return the code of a case as previous releases made it: 59 of the 256 bits of a hash, as characters of the
     alphabet."""
     said = f"{number}\0{renewals}".encode("utf-8", "surrogatepass")
     return _characters(int.from_bytes(hmac.digest(key, said, "sha256"), "big"), readable_codes.LENGTH)

@@ -1,7 +1,7 @@
 """Returns the encounters of a case: the entries in which the applicant was served. They have no names and no text.
 
 `rating` needs them, but services do not call each other. So the gateway asks this module, which checks who may see the
-case, and sends the answer to `rating`.
+case, and sends the response to `rating`.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ def _encounters(tx: Transaction, case: Case, *, is_by_code: bool) -> dict[str, A
     name = tx.item(case.item, case.item_version).name
     history = store.load_history(tx.session, case.number)
     undone = undone_in(history)
-    # what happened before the case was taken over from another system counts there
+    # what happened before the case was imported from another system counts there
     entries = [
         entry
         for entry in history

@@ -47,8 +47,8 @@ def follow_link(tx: Transaction, keys: ProgressKeys, link: object) -> dict[str, 
 def find(tx: Transaction, keys: ProgressKeys, number: object, code: object) -> Case | ServiceError:
     """Return the case that the code opens, or an error that the caller raises after the commit.
 
-    Without a number, the case is found by the code alone; codes of former releases need the number. An unknown number,
-    a wrong code and a withdrawn code give the same error after the same amount of work.
+    Without a number, the case is found by the code alone; codes of previous releases need the number. An unknown
+    number, a wrong code and a withdrawn code give the same error after the same amount of work.
     """
     asked, given = typed.case_number(str(number))[:_LONGEST].replace("\0", ""), str(code)
     if not asked:
@@ -66,7 +66,7 @@ def _find(
 ) -> Case | ServiceError:
     """Return the first case for which `is_right(number, renewals)` is true, or an error if there is none.
 
-    Wrong attempts are counted.
+    Wrong attempts count against the rate limits.
     """
     refused = rate_limits.take(tx.session, buckets, tx.now)
     if PROGRESS_ADDRESS in refused:
@@ -79,9 +79,10 @@ def _find(
 
 
 def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
-    """Map case numbers to the facts that messages about the cases need. Unknown numbers are left out.
+    """Map case numbers to their current status: the facts that messages about the cases need. Unknown numbers are left
+    out.
 
-    Raise `NotPermitted` for everybody but the platform's own program that sends messages.
+    Raise `NotPermitted` for everybody but the platform's own process that sends messages.
     """
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
@@ -168,8 +169,8 @@ def link_for(tx: Transaction, keys: ProgressKeys, number: str) -> str | None:
 def is_applicants(actor: Actor, applicant: str) -> bool:
     """Return whether the actor is the applicant, directly or at a counter.
 
-    An agent must not get the code, because it would still work after their mandate has ended. Programs of other
-    organisations do not get it either.
+    An agent must not get the code, because it would still work after their mandate has ended. Third-party API clients
+    do not get it either.
     """
     at_counter = actor.act is None or actor.channel == "hall"
     return actor.subject == applicant and at_counter and actor.mandate is None and actor.client in OWN_CLIENTS

@@ -108,7 +108,7 @@ def list_requests(session: Session, numbers: Collection[str]) -> dict[str, list[
 
 
 def list_appointments(session: Session, numbers: Collection[str]) -> dict[str, dict[str, str]]:
-    """Map the numbers of suspended cases to the appointment that the applicant has. If it was called off, there is only
+    """Map the numbers of suspended cases to the appointment that the applicant has. If it was cancelled, there is only
     the day that it had (`on`)."""
     rows = session.execute(_SUSPENDED, {"numbers": list(numbers)}) if numbers else ()
     return {row.number: row.appointment or {"on": row.called_off} for row in rows if row.appointment or row.called_off}

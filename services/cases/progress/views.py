@@ -25,7 +25,7 @@ _OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated"
 
 def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promised: Mapping[str, Any]) -> dict[str, Any]:
     """Return the progress. `awaited` says who has to act next: `applicant`, `department`, or `nobody` after the end.
-    `promised` is the time limit for the applicant."""
+    `promised` is the deadline for the applicant."""
     entries = list(history)
     # a partner has the link to this page, too, and must not learn when its customer has rated
     unrated = [entry for entry in entries if not tells_opinion(entry.event)]

@@ -1,1 +1,2 @@
-"""The numbers that departments' systems and partners have for cases. People find a case by each of them."""
+"""External references: the numbers that departments' systems and partners have for cases. People find a case by each of
+them."""

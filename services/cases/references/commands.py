@@ -15,11 +15,11 @@ from services.cases.workflow import roles
 
 
 def add_reference(tx: Transaction, number: str, reference: object) -> dict[str, Any]:
-    """Save the number that a department's system has for a case. A repeated call changes nothing. Return all numbers
+    """Save the number that a department's system has for a case. A repeated request changes nothing. Return all numbers
     that others have for the case.
 
-    Raise `NotPermitted` for everybody but departments' own case systems. Raise `InvalidInput`
-    if the department has this number for another case.
+    Raise `NotPermitted` for everybody but departments' own case systems. Raise `InvalidInput` if the department has
+    this number for another case.
     """
     case = cases.load_case(tx.session, number) if is_case_number(number) else None
     if case is None:

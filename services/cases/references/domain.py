@@ -1,4 +1,5 @@
-"""The rules for the numbers that others have for a case. This module uses no clock and no database."""
+"""The rules for external references: the numbers that others have for a case. This module uses no clock and no
+database."""
 
 from __future__ import annotations
 
@@ -23,8 +24,8 @@ child."""
 def require_reference(said: object, today: date, documents: Collection[str] = (), pointer: str = "/reference") -> str:
     """Return the number without blanks around it. Raise `InvalidInput` if it cannot be one.
 
-    It must not contain an ID number, because it appears in lists, in addresses and in the logs of others. `documents`
-    are the numbers of the applicant's identity documents, as far as they are known.
+    It must not contain an ID number, because it appears in lists, in URLs and in the logs of others. `documents` are
+    the numbers of the applicant's identity documents, as far as they are known.
     """
     reference = typed.text(said) if isinstance(said, str) else ""
     fault = None

@@ -50,7 +50,7 @@ class Reference(NamedTuple):
 def add(session: Session, references: Sequence[Reference], now: datetime) -> list[Reference]:
     """Save these numbers with one statement. Return those that were not saved, because their owner has the same number
     for another case, or for this one already. If another transaction is just saving it, this one waits for it."""
-    # always in the same order, so that two transactions with the same numbers never wait for each other
+    # always in the same order, so that two transactions with the same numbers never deadlock
     rows = sorted(references)
     values = {
         "owners": [each.owner for each in rows],

@@ -1,1 +1,2 @@
-"""The process that asks registers of evidence. The questions that it sends are rows in a table of `cases.sources`."""
+"""The worker process that queries registries for evidence. The questions that it sends are rows in a table of
+`cases.sources`."""

@@ -1,10 +1,10 @@
 """The adapter for registers of evidence: one HTTP/JSON interface for all of them.
 
 `POST <url>/oauth/token` with client credentials (RFC 6749, section 4.4; scope `evidence`) returns a token for `POST
-<url>/v1/evidence` with `{"kind", "keys", "purpose"}` and the header `Idempotency-Key`. The answer is 200 with
+<url>/v1/evidence` with `{"kind", "keys", "purpose"}` and the header `Idempotency-Key`. The response is 200 with
 `{"result": "provided", "fields": {...}, "valid_until": day or null}` or `{"result": "needs-citizen"}`, or 404 with
-`{"result": "not-found"}`. A register that is overloaded or out of order answers 429 or 503 with `Retry-After`. Only
-https is used, except in local runs. The search keys are in the body, because servers on the way log addresses.
+`{"result": "not-found"}`. A register that is overloaded or down responds with 429 or 503 with `Retry-After`. Only https
+is used, except in local runs. The search keys are in the body, because servers on the way log URLs.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from services.cases.catalogue.evidence_kinds import Kind
 
 CONNECT_SECONDS: Final = 3.0
 ANSWER_SECONDS: Final = 10.0
-"""The time limit for one attempt to ask a register, in seconds. It includes the request for a token."""
+"""The timeout for one attempt to ask a register, in seconds. It includes the request for a token."""
 
 LARGEST_ANSWER: Final = 65_536
 LONGEST_RETRY_AFTER: Final = 3_600.0
@@ -62,7 +62,7 @@ class Question:
 class Answer:
     """An answer of a register.
 
-    `holders` are the ID numbers of the paper's holders by field, even if `fields` may not contain them.
+    `holders` are the ID numbers of the document's holders by field, even if `fields` may not contain them.
     """
 
     result: Result
@@ -163,7 +163,7 @@ class HttpRegistry:
         return token
 
     async def _post(self, path: str, **sent: Any) -> tuple[int, bytes, Mapping[str, str]]:
-        """Send a request and return the answer. Reading stops when it is larger than any valid answer."""
+        """Send a request and return the response. Reading stops when it is larger than any valid answer."""
         body = b""
         async with self._http.stream("POST", path, **sent) as response:
             # raw bytes are read, because compressed data could unpack to a thousand times its size
@@ -177,7 +177,7 @@ class HttpRegistry:
 def open_registry(url: str, client_id: str, secret: str) -> HttpRegistry:
     """Connect to a register.
 
-    Redirects are not followed, so answers come only from the address that the operator gave.
+    Redirects are not followed, so answers come only from the URL that the operator gave.
     """
     timeout = httpx2.Timeout(ANSWER_SECONDS, connect=CONNECT_SECONDS)
     verify = authorities_for(url)
@@ -201,7 +201,7 @@ def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) ->
         valid_until = date.fromisoformat(said["valid_until"]) if said.get("valid_until") else None
     except (ValueError, KeyError, TypeError, AttributeError):
         raise NoAnswer("unreadable") from None
-    # a wrong address also gives 404, and that must not count as "not found"
+    # a wrong URL also gives 404, and that must not count as "not found"
     if _OF_RESULT[result] != status:
         raise NoAnswer(f"status-{status}")
     if result is not Result.PROVIDED:

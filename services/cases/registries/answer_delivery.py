@@ -1,4 +1,4 @@
-"""Saves a register's answer to a request for evidence, in the same way as an answer from the owner's own program."""
+"""Saves a register's answer to a request for evidence, in the same way as an answer from the owner's own API client."""
 
 from __future__ import annotations
 

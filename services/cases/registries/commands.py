@@ -1,4 +1,4 @@
-"""The use cases of asking registers: reserve the questions that are due, and pass on the answers."""
+"""The use cases of querying registries: claim the questions that are due with a lease, and pass on the answers."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ MOST_EACH: Final = 4
 """The limit for open questions to one register, for all processes together."""
 
 TAKEN_FOR: Final = timedelta(minutes=2)
-"""How long a question is reserved for the process that sends it. This is longer than an attempt takes.
+"""The lease: how long a question is reserved for the process that sends it. This is longer than an attempt takes.
 
 If the process dies, the question is asked again later.
 """
@@ -51,7 +51,7 @@ It returns False if nobody waits for the answer any more.
 def take_due(
     session: Session, seal: Seal, usable: Collection[str], busy: Mapping[str, int], most: int, now: datetime
 ) -> list[Asked]:
-    """Reserve the questions that are due. `usable` are the registers whose secrets this process has."""
+    """Claim the questions that are due. `usable` are the registers whose secrets this process has."""
     store.finish_late(session, now)
     return store.claim(session, seal, usable, busy, MOST_EACH, most, now, now + TAKEN_FOR)
 

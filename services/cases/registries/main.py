@@ -1,4 +1,4 @@
-"""`python -m services.cases.registries`: ask registers of evidence until SIGTERM."""
+"""`python -m services.cases.registries`: the worker that queries registries for evidence until SIGTERM."""
 
 from __future__ import annotations
 

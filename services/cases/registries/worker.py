@@ -1,4 +1,5 @@
-"""Sends due questions to registers of evidence until it is stopped (`chassis.runtime.delivery_worker`)."""
+"""The worker that sends due questions to registers of evidence until it is stopped
+(`chassis.runtime.delivery_worker`)."""
 
 from __future__ import annotations
 
@@ -27,7 +28,7 @@ class RegistryAsker(Sending[Asked, Answer | NoAnswer]):
     """Sends questions to registers. `secrets` maps each register to our client secret.
 
     Questions to other registers are left to processes that have their secrets. `kind_of` returns what an answer about a
-    paper looks like.
+    kind of document looks like.
     """
 
     def __init__(

@@ -74,14 +74,14 @@ def plan_applying(tx: Transaction, item: str, day: object) -> None:
         raise InvalidInput([validation.fault("/day", "format", "date")])
     if store.count_waiting(tx.session, applicant.subject, offered.code) >= MOST_WAITING:
         raise InvalidInput([validation.fault("/day", "maxItems", MOST_WAITING)])
-    # replicas of the former release read `since`
+    # replicas of the previous release read `since`
     wanted = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
     key = f"{applicant.subject} {offered.code} {day}"
     scheduled_events.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, wanted)
 
 
 def remind_to_apply(tx: Transaction, due: Due) -> None:
-    """Tell the person that they may apply now, unless they have done so today.
+    """Notify the person that they may apply now, unless they have done so today.
 
     An application from an earlier day does not count, because it was for somebody else. For example, a person files for
     their mother at once, and waits until their father is old enough.
@@ -160,7 +160,7 @@ def _is_waiting(case: Case) -> bool:
 
 
 def _at(tx: Transaction, name: str, key: str, day: date) -> None:
-    """Schedule a reminder. If its time is over already, it is not needed: the person has just been told."""
+    """Schedule a reminder. If its time is over already, it is not needed: the person has just been notified."""
     moment: datetime = start_of(day) + IN_THE_MORNING
     if moment > tx.now:
         scheduled_events.at(tx.session, moment, name, key, {})

@@ -1,8 +1,8 @@
-"""Seals that were withdrawn before the seal service had returned their document.
+"""Official seals that were withdrawn before the seal service had returned their document.
 
 The request may still wait in a queue of the service, which then seals a result that has ended or changed. We might
-never hear of that. So the withdrawal is repeated for `REPEATED_FOR`, and each pause is as long as the time since the
-first withdrawal, within `FIRST_PAUSE` and `LONGEST_PAUSE`.
+never hear of that. So the withdrawal is repeated with exponential backoff for `REPEATED_FOR`: each pause is as long as
+the time since the first withdrawal, within `FIRST_PAUSE` and `LONGEST_PAUSE`.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ def take_due(session: Session, now: datetime, most: int) -> list[dict[str, Any]]
 
 
 def note_answer(session: Session, seal_id: str, identifier: str | None, now: datetime) -> None:
-    """Withdraw the seal again at once, because the service has answered the request for it after all."""
+    """Withdraw the seal again at once, because the service has responded to the request for it after all."""
     session.execute(_ANSWERED, {"id": seal_id, "identifier": identifier, "now": now})
 
 

@@ -1,4 +1,4 @@
-"""Loads the result of a case that the actor may see, and the actor's own certificates."""
+"""Access control for results: loads the result of a case that the actor may see, and the actor's own certificates."""
 
 from __future__ import annotations
 
@@ -39,7 +39,8 @@ def issuer_in(tx: Transaction, result: Result, item: ServiceItem) -> Issuer:
 
 
 def require_holder(actor: Actor) -> None:
-    """Raise `NotPermitted` for programs, and for agents, because a mandate does not cover the person's certificates."""
+    """Raise `NotPermitted` for API clients, and for agents, because a mandate does not cover the person's
+    certificates."""
     if not actor.subject or roles.is_program(actor) or actor.mandate is not None:
         raise NotPermitted("list_certificates")
 

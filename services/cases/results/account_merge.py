@@ -1,5 +1,5 @@
-"""Sorts the certificates of a person whose two accounts were joined. Each account may have had one about the same
-matter."""
+"""Account merge: reconciles the certificates of a person whose two accounts were merged. Each account may have had one
+about the same subject."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from services.cases.transaction import Transaction
 
 
 def settle(tx: Transaction, holder: str) -> None:
-    """Keep the latest certificate of each matter valid, and mark the others as replaced by it."""
+    """Keep the latest certificate of each subject valid, and mark the others as replaced by it."""
     for paper in store.list_papers(tx.session, holder):
         store.take_turns(tx.session, holder, paper)
         held = store.list_line(tx.session, tx.seals.results, holder, paper)

@@ -1,6 +1,6 @@
-"""Reads each approval of a previous release once. It makes the result findable by its numbers, and records what an
-officer has to review: `onehall doctor` lists these. It also compares the stored results of an item
-again when one of its fields becomes unique. No result is changed."""
+"""Backfill: reads each approval of a previous release once. It makes the result findable by its numbers, and records
+what an officer has to review: `onehall doctor` lists these. It also compares the stored results of an item again when
+one of its fields becomes unique. No result is changed."""
 
 from __future__ import annotations
 
@@ -164,7 +164,7 @@ def _doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Iterat
 
 
 def hash_again(database: Database, catalogue: Catalogue, seals: Seals) -> int:
-    """Make the hashes of all results again, with the current key. Return how many results have any."""
+    """Recompute the hashes of all results with the current key. Return how many results have any."""
     after, count = "00000000-0000-0000-0000-000000000000", 0
     while True:
         with database.transaction() as session:

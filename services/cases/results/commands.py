@@ -37,7 +37,7 @@ def download_result(
     tx: Transaction, keys: ResultKeys, number: str, language: str, purpose: str | None
 ) -> dict[str, Any]:
     """Return everything that the document of a result contains, and its `sealed` document if there is one in this
-    language. `has_seal` says whether the document in Chinese bears a seal, or will.
+    language. `has_seal` says whether the document in Chinese bears an official seal, or will.
 
     The caller makes the document and then calls `note_download`. Raise `NotFound`, `ActionNotAllowed` if the result is
     no longer valid, or `TooManyAttempts`.
@@ -129,7 +129,7 @@ def revoke_result(
     versions: Versions = None,
     idempotency_key: str | None = None,
 ) -> None:
-    """Revoke a result, as `revoke` does, unless this was sent again with the same key."""
+    """Revoke a result, as `revoke` does, unless this was sent again with the same idempotency key."""
     if not idempotency.is_repeated(tx, idempotency_key, "revoke", number, reason, note):
         revoke(tx, number, reason, note, versions)
 
@@ -138,7 +138,7 @@ def revoke(tx: Transaction, number: str, reason: object, note: object, versions:
     """Revoke a result, and return the case.
 
     Only an officer of the deciding department may do so, with a reason and an explanation for the holder. An approval
-    is taken back by two officers (`second_officer`). `versions` are those of the case that the officer has read. Raise
+    is revoked by two officers (`second_officer`). `versions` are those of the case that the officer has read. Raise
     `NotFound`, `NotPermitted`, `CaseChanged`, `ActionNotAllowed` if the result has ended for good, or `InvalidInput`.
     """
     with version_conflicts.telling_changes(tx, versions):

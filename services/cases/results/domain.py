@@ -27,7 +27,7 @@ DECISION: Final = "decision"
 """A decision states the outcome and the reason: a refusal, or an approval whose result is handed out on paper."""
 
 REFUSAL: Final = "refusal"
-"""The paper code of a refusal. An approval has the item's own code."""
+"""The document type (`paper`) of a refusal. An approval has the item's own code."""
 
 REOPENED: Final = "reopened"
 RENEWED: Final = "renewed"
@@ -43,7 +43,7 @@ _FOUR_BYTES: Final = 4
 
 @dataclass(frozen=True, slots=True)
 class Content:
-    """The personal data of a result, sealed in the database. The first of `fields` is the name of the person."""
+    """The personal data of a result, encrypted in the database. The first of `fields` is the name of the person."""
 
     code: str
     fields: Mapping[str, Any] = field(default_factory=dict)
@@ -69,16 +69,17 @@ class Content:
 
 
 LOST: Final = Content(code="")
-"""The content of a result that can no longer be unsealed. The result stays valid, but no document of it can be made."""
+"""The content of a result that can no longer be decrypted. The result stays valid, but no document of it can be
+made."""
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
     """The result of one decision on a case. A case that was reopened has one result for each decision.
 
-    `paper` is its code in the catalogue (an item's `result.code`, a document's `proofs`), and `holder` is the
-    applicant's `sub`. `serial` counts the results of the case from 1. `valid_until` is the last valid day, or None
-    without a limit.
+    `paper` is its document type: its code in the catalogue (an item's `result.code`, a document's `proofs`), and
+    `holder` is the applicant's `sub`. `serial` counts the results of the case from 1. `valid_until` is the last valid
+    day, or None without a limit.
     """
 
     id: str
@@ -106,7 +107,7 @@ class Result:
 
     @property
     def is_revocable(self) -> bool:
-        """Whether the result is valid, or can become valid again when its successor is taken back."""
+        """Whether the result is valid, or can become valid again when its successor is revoked."""
         return self.status == VALID or (self.status, self.end_reason) == (SUPERSEDED, RENEWED)
 
     def status_on(self, day: date) -> str:

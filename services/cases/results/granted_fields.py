@@ -1,4 +1,4 @@
-"""What an office grants with an approval, such as the sum of a refund. An item describes these fields in
+"""Validates what an office grants with an approval, such as the sum of a refund. An item describes these fields in
 `result.granted`."""
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ POINTER: Final = "/granted"
 def require_granted(tx: Transaction, case: Case, item: ServiceItem, asked: Details) -> Mapping[str, Any]:
     """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
 
-    Programs of former releases approve without these values and without the photo. A caller that sends `granted`, even
+    Clients of previous releases approve without these values and without the photo. A caller that sends `granted`, even
     an empty one, must provide all required values and the photo. So must every caller if the item's result has to be
     `complete`. A department's own system always needs the values.
     """
@@ -58,7 +58,7 @@ def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, 
 
 
 def _limit_faults(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> Iterator[Fault]:
-    """Yield a fault for each value above its upper limit. A question without an answer sets no limit."""
+    """Yield an error for each value above its upper limit. A question without an answer sets no limit."""
     limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
     form = cases.load_form(tx.session, case.number) if limits else {}
     for name, answer in limits.items():

@@ -1,4 +1,4 @@
-"""Issues the result of a decision, and takes it back. Certificates that replace each other follow `succession`."""
+"""Issues the result of a decision, and revokes it. Certificates that replace each other follow `succession`."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ IN_THE_MORNING: Final = timedelta(hours=9)
 
 @dataclass(frozen=True, slots=True)
 class Said:
-    """What an officer says with a decision: a note, what is `granted`, and which certificate is to be valid.
+    """What an officer enters with a decision: a note, what is `granted`, and which certificate is to be valid.
 
     `newer` says what to do if the applicant already has a certificate from a later application (`renewal.NEWER`).
     """
@@ -156,7 +156,7 @@ def _renewed_until(
 def _insert_in_place(
     tx: Transaction, case: Case, result: Result, content: Content, item: ServiceItem, said: Said
 ) -> Result:
-    """Save a certificate among those that the same holder has of the same kind about the same matter. Only one of them
+    """Save a certificate among those that the same holder has of the same kind about the same subject. Only one of them
     is valid then. Return the certificate as it was saved."""
     declared: dict[str, Any] = item.description["result"]
     store.take_turns(tx.session, result.holder, result.paper)
@@ -212,7 +212,7 @@ def _last_day(
     held: Sequence[Held],
     former: Sequence[Held],
 ) -> Any:
-    """Return the last day of a certificate that takes the place of the `former` ones.
+    """Return the last day of a certificate that replaces the `previous` ones.
 
     The last day of an earlier result of the same case counts too, but that result is not treated as renewed.
     """

@@ -1,4 +1,5 @@
-"""Metrics of electronic seals. They are measured here, because the process that asks for the seals may be gone."""
+"""Prometheus metrics of official electronic seals. They are measured here, because the process that requests the seals
+may be down."""
 
 from __future__ import annotations
 

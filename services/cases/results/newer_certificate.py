@@ -20,7 +20,7 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     valid, if any. The officer who approves an older one reads it.
 
     `answers` are those that both certificates would state and that differ, each with `here` and `there`. Only staff who
-    may see both cases get an answer. The access is logged.
+    may see both cases get a result. The access is logged.
     """
     found = cases.load_case_with_form(tx.session, number) if is_case_number(number) else None
     if found is None or states.OFFICER not in roles.parts_of(tx.actor, found[0]):

@@ -1,4 +1,4 @@
-"""Gives results their numbers, without gaps and without doubles.
+"""Gapless numbering of results, without duplicates.
 
 The last number of a series is a row. The transaction of a decision keeps it locked until its end, so that a number of a
 decision that fails is given to the next one. A sequence of the database would leave a gap.
@@ -71,7 +71,7 @@ def numbers_of(
 ) -> dict[str, str]:
     """Return the next number for each field that has none in `given`. `patterns` are by the names of the fields."""
     numbers = {}
-    # always in the same order, so that two decisions cannot wait for each other
+    # always in the same order, so that two decisions cannot deadlock
     for name, pattern in sorted(patterns.items(), key=lambda each: (each[1], each[0])):
         if name in given:
             _keep_ahead(tx, pattern, day, str(given[name]))

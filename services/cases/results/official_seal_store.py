@@ -1,4 +1,4 @@
-"""The table of electronic seals: one row for each result that bears a seal, or will."""
+"""The table of official electronic seals: one row for each result that bears a seal, or will."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from chassis.db.database import Session
 
 FIRST_PAUSE: Final = timedelta(seconds=5)
 LONGEST_PAUSE: Final = timedelta(days=1)
-"""The pauses between two attempts at the seal service. Each is three times as long as the one before."""
+"""The exponential backoff between two attempts at the seal service. Each pause is three times as long as the one
+before."""
 GIVEN_UP: Final = date.min
 """The last day of a seal whose withdrawal has begun. No result has this day, so the seal never fits one again."""
 
@@ -24,8 +25,8 @@ class ResultSeal:
 
     `id` names one seal: it is the same for every attempt, and another one if the result is sealed again. `valid_until`
     is the last day that the sealed document states, or `GIVEN_UP`. `asked_at` is when the seal service was last asked
-    to seal, `identifier` what it calls the seal, and `fault` why it has refused. A sealed document has `sha256`,
-    `length` and `media_type`.
+    to seal, `identifier` what it calls the seal, and `fault` the error with which it has refused. A sealed document has
+    `sha256`, `length` and `media_type`.
     """
 
     result: str
@@ -82,7 +83,7 @@ _PUT_OFF = text(
     WHERE id = CAST(:id AS uuid)
     """
 )
-# it is looked at once more, because the result may have ended in the meantime
+# it is checked once more, because the result may have ended in the meantime
 _KEEP = text(
     """
     UPDATE result_seals SET identifier = coalesce(:identifier, identifier), fault = NULL, tries = 0, next_at = :now,
@@ -126,29 +127,29 @@ def find_by_id(session: Session, seal_id: str) -> ResultSeal | None:
 
 
 def take_due(session: Session, now: datetime, until: datetime, most: int) -> list[ResultSeal]:
-    """Reserve seals that need something now, and return them. Nobody else gets them until the time `until`."""
+    """Lease seals that need something now, and return them. Nobody else gets them until the time `until`."""
     taken = list(session.execute(_TAKE, {"now": now, "until": until, "most": most}).scalars())
     # a statement of its own sees what the transactions have done that had locked these rows
     return [ResultSeal(*row) for row in session.execute(_LIST, {"results": taken})] if taken else []
 
 
 def begin(session: Session, results: Sequence[str], now: datetime) -> None:
-    """Note that the seal service is asked to seal these results as they are now."""
+    """Record that the seal service is asked to seal these results as they are now."""
     session.execute(_BEGIN, {"results": list(results), "now": now})
 
 
 def give_up(session: Session, results: Sequence[str]) -> None:
-    """Note that the seal service is told to withdraw these seals. It may do that even if its answer is lost."""
+    """Record that the seal service is asked to withdraw these seals. It may do that even if its response is lost."""
     session.execute(_GIVE_UP, {"results": list(results), "day": GIVEN_UP})
 
 
 def rest(session: Session, results: Sequence[str]) -> None:
-    """Note that these seals need nothing more, until their results change."""
+    """Record that these seals need nothing more, until their results change."""
     session.execute(_REST, {"results": list(results)})
 
 
 def put_off(session: Session, seal_id: str, identifier: str | None, fault: str | None, now: datetime) -> None:
-    """Schedule another request to the seal service, after a pause that grows with each attempt."""
+    """Schedule another request to the seal service, with exponential backoff."""
     values: dict[str, Any] = {"id": seal_id, "identifier": identifier, "fault": fault, "now": now}
     session.execute(_PUT_OFF, values | {"first": FIRST_PAUSE, "longest": LONGEST_PAUSE})
 
@@ -156,7 +157,7 @@ def put_off(session: Session, seal_id: str, identifier: str | None, fault: str |
 def keep(
     session: Session, seal_id: str, identifier: str | None, media_type: str, length: int, sha256: str, now: datetime
 ) -> None:
-    """Note the sealed document, unless there is one already."""
+    """Record the sealed document, unless there is one already."""
     values = {"id": seal_id, "identifier": identifier, "media_type": media_type, "length": length, "sha256": sha256}
     session.execute(_KEEP, values | {"now": now})
 

@@ -1,4 +1,5 @@
-"""The electronic seals of results: when they are due, and what the process that asks the seal service needs and tells.
+"""The official electronic seals of results: when they are due, and what the worker that calls the seal service needs
+and reports.
 
 A result is sealed when a mistaken approval can no longer be undone alone, or earlier if somebody downloads it. When it
 ends, or its last day changes, the seal is withdrawn. A trigger of the table lets that happen at once.
@@ -30,7 +31,7 @@ from services.cases.transaction import Transaction
 LANGUAGE: Final = "zh-Hans"
 """The language of the document that bears the seal. Documents in other languages are translations of it."""
 MOST: Final = 4
-"""How many seals one call takes."""
+"""How many seals one RPC takes."""
 LEASE: Final = timedelta(minutes=3)
 """After this time, somebody else may take a seal whose process has died."""
 SEALED_ANYWAY: Final = timedelta(days=30)
@@ -98,7 +99,7 @@ def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str
     if result.status != domain.VALID:
         raise ActionNotAllowed("download_result", result.status)
     document = sealed_of(tx, result)
-    # a program may ask often until there is a document
+    # a client may poll until there is a document
     if document is not None:
         refused = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
         if refused:
@@ -108,7 +109,7 @@ def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str
     return named | {"result": result.id, "number": result.document_number, "sealed": document}
 
 
-# What the process that asks the seal service calls
+# RPC methods for the worker that calls the seal service
 
 
 def plan_seals(tx: Transaction) -> None:
@@ -119,7 +120,7 @@ def plan_seals(tx: Transaction) -> None:
 
 
 def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
-    """Reserve seals that are due, and return what has to be done.
+    """Lease seals that are due, and return what has to be done.
 
     Each has its `id`, the `identifier` that the seal service has given, and either `printed`, the content of the
     document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn.
@@ -172,7 +173,7 @@ def _printed(tx: Transaction, result: Result, content: Content) -> dict[str, Any
 def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document: Mapping[str, Any]) -> str | None:
     """Save that a document was sealed. `document` has its `media_type`, `length` and `sha256`.
 
-    Return the digest of the document that is kept: the first one that was saved. Return None if the seal is no longer
+    Return the digest of the document that is stored: the first one that was saved. Return None if the seal is no longer
     wanted.
     """
     _require_platform(tx.actor)
@@ -185,8 +186,8 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
         abandoned_seals.note_answer(tx.session, seal_id, _short(identifier), tx.now)
         return None
     result, _ = store.load_by_id(tx.session, tx.seals.results, [seal.result])[seal.result]
-    # everybody who verifies the result can compare it. If the result has ended or changed meanwhile, nobody gets this
-    # document, and its seal is withdrawn next
+    # everybody who verifies the result can compare it. If the result has ended or changed in the meantime, nobody gets
+    # this document, and its seal is withdrawn next
     if result.status == domain.VALID and _document(seal, result):
         store.keep_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
     return seal.sha256

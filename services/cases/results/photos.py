@@ -59,7 +59,7 @@ def list_states(tx: Transaction, listed: Iterable[Case]) -> dict[str, str]:
 
 
 def photo_faults(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
-    """Return a fault if the certificate of this case would have no photo."""
+    """Return an error if the certificate of this case would have no photo."""
     document = printed_in(item.description)
     if document is None or document in store.list_checked(tx.session, case.number):
         return []
@@ -110,6 +110,6 @@ def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment |
 
 
 def shown_photo(tx: Transaction, result: Result, item: ServiceItem) -> str | None:
-    """Return the id of the picture on the certificate (`photo_of`), if people can look at it."""
+    """Return the id of the picture on the certificate (`photo_of`), if people can view it."""
     photo = photo_of(tx, result, item)
     return photo.id if photo and photo.status == files.CLEAN else None

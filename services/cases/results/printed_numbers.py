@@ -1,4 +1,5 @@
-"""Finds results by the numbers that they print. Their content is encrypted, so each has keyed hashes of its numbers."""
+"""Finds results by the numbers that they print. Their content is encrypted, so each has keyed hashes of its numbers (a
+blind index)."""
 
 from __future__ import annotations
 
@@ -96,13 +97,14 @@ def _keys_in(item: ServiceItem, stated: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _is_number(answer: object) -> bool:
-    """Return whether an answer is a number such as that of an invoice, as opposed to an address or a quantity."""
+    """Return whether an answer is a number such as that of an invoice, as opposed to a postal address or a quantity."""
     key = key_of(answer)
     return isinstance(answer, str) and sum(map(str.isdecimal, key)) >= max(_MIN_DIGITS, len(key) / 2)
 
 
 def _is_personal(field: Mapping[str, Any], value: object) -> bool:
-    """Return whether this is the number of a person. Only `identity` searches for these: it limits and logs that."""
+    """Return whether this is the number of a person. Only `identity` searches for these: it rate-limits and logs
+    that."""
     is_marked = "x-known" in field or "x-document" in field or field.get("format") in _PERSONAL_FORMATS
     return is_marked or typed_forms.asks_for_phone(field) or bool(id_number(str(value)))
 

@@ -42,8 +42,8 @@ MOST_SHOWN: Final = 50
 def certificates_of(tx: Transaction, holder: str, paper: str, at: datetime) -> list[tuple[Result, Content]]:
     """Return the certificates of one kind that a person holds and that are valid at that time, the newest first.
 
-    `paper` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller that shows
-    the content to anybody but the holder has to do that (`services.cases.access_log`).
+    `certificate_type` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller
+    that shows the content to anybody but the holder has to do that (`services.cases.access_log`).
     """
     return store.list_held(tx.session, tx.seals.results, holder, paper, at, filing_day(at), MOST_HELD)
 

@@ -1,4 +1,4 @@
-"""Limits for attempts with codes and for downloads."""
+"""Rate limits for attempts with verification codes and for downloads."""
 
 from __future__ import annotations
 
@@ -13,23 +13,25 @@ from chassis.util import request_context
 from contracts.errors import TooManyAttempts
 
 VERIFY_ADDRESS: Final = Rule("verify-address", 60, timedelta(seconds=10))
-"""The limit for wrong codes from one address. Right codes do not count, so offices can check papers all day."""
+"""The rate limit for wrong codes from one IP address. Right codes do not count, so offices can check documents all
+day."""
 
 RESULT_DOWNLOAD: Final = Rule("result-download", 30, timedelta(minutes=1))
-"""The limit for downloads of one document by one person. The holder sees each download in a list."""
+"""The rate limit for downloads of one document by one person. The holder sees each download in a list."""
 
 
 class ResultKeys:
     """Computes the keys under which downloads and wrong codes are counted.
 
-    The address or person is part of such a key as a hash, made with a key from ONEHALL_CASES_KEY.
+    The IP address or person is part of such a key as a hash, made with a key from ONEHALL_CASES_KEY.
     """
 
     def __init__(self, key: str) -> None:
         self._key = derive(key, "onehall.cases.results.limits")
 
     def of_address(self) -> list[Bucket]:
-        """Return the limit for the caller's address, or none if the call did not come through the gateway."""
+        """Return the rate limit bucket for the caller's IP address, or none if the request did not come through the
+        gateway."""
         address = request_context.address.get()
         return [self._bucket(VERIFY_ADDRESS, subscriber(address))] if address else []
 
@@ -41,8 +43,8 @@ class ResultKeys:
 
 
 def too_many(refused: Collection[Rule]) -> TooManyAttempts:
-    """Return the error for a caller who has reached these limits. Also count each limit in the metric that the alert
-    uses."""
+    """Return the error for a caller who has reached these rate limits. Also count each limit in the metric that the
+    alert uses."""
     for rule in refused:
         reached.labels(rule.name).inc()
     return TooManyAttempts(max(rule.seconds for rule in refused))

@@ -1,4 +1,4 @@
-"""The table of results. Their content is sealed, and a result is found by the SHA-256 of its code."""
+"""The table of results. Their content is encrypted, and a result is found by the SHA-256 of its code."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _COLUMNS = ", ".join(
         "(SELECT region FROM cases WHERE cases.number = results.number) AS region",
     )
 )
-# replicas of the former release do not write `replaced_by`: there a certificate ends when the next one is issued
+# replicas of the previous release do not write `replaced_by`: there a certificate ends when the next one is issued
 _REPLACED_BY = """
     coalesce(r.replaced_by, (
         SELECT next.id FROM results next
@@ -89,7 +89,7 @@ _PASS_ON = text(
     "UPDATE results SET replaced_by = CAST(:id AS uuid)"
     " WHERE replaced_by = CAST(:undone AS uuid) AND holder = :holder AND id <> CAST(:id AS uuid)"
 )
-# without this lock two decisions at the same time would not see each other's certificate
+# without this advisory lock two decisions at the same time would not see each other's certificate
 _ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('certificate ' || :paper || ' ' || :holder, 0))")
 # releases up to 0.4 did not revoke a replaced certificate whose declaration was found untrue
 _LINE = text(
@@ -187,7 +187,7 @@ def insert(
     replaced_by: str | None = None,
     preferred_at: datetime | None = None,
 ) -> None:
-    """Save a new result. `replaced_by` and `preferred_at` decide its place among certificates (`succession`)."""
+    """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates (`succession`)."""
     sealed = seal.close(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
     place = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     session.execute(_INSERT, asdict(result) | {"code_hash": hash_code(content.code), "content": sealed} | place)
@@ -207,7 +207,8 @@ def supersede(session: Session, number: str, now: datetime, *, is_approved: bool
 
 
 def take_turns(session: Session, holder: str, paper: str) -> None:
-    """Let only one transaction at a time replace certificates of this kind for this holder."""
+    """Take the advisory lock that lets only one transaction at a time replace certificates of this kind for this
+    holder."""
     session.execute(_ONE_BY_ONE, {"holder": holder, "paper": paper})
 
 
@@ -242,12 +243,12 @@ def extend(session: Session, result: str, until: date | None) -> None:
 
 
 def follow_own(session: Session, result: Result) -> None:
-    """Note that this result takes the place of the earlier ones of its case."""
+    """Record that this result replaces the earlier ones of its case."""
     session.execute(_FOLLOW_OWN, {"id": result.id, "number": result.number, "serial": result.serial})
 
 
 def restore(session: Session, heir: Result, *, instead_of: str) -> None:
-    """Make a certificate valid again. It takes the place of the one that was taken back (`instead_of`)."""
+    """Make a certificate valid again. It replaces the one that was revoked (`instead_of`)."""
     session.execute(_RESTORE, {"id": heir.id, "until": heir.valid_until})
     session.execute(_PASS_ON, {"id": heir.id, "undone": instead_of, "holder": heir.holder})
 

@@ -1,7 +1,7 @@
-"""The rules for certificates that take each other's place: which one of them is valid, and until when.
+"""The rules for certificates that replace each other: which one of them is valid, and until when.
 
 Certificates of one holder and kind that state the same in the fields `replaces_by` follow each other. Only one is
-valid: that of the latest application. If it is taken back by the office, the one before it is valid again. This module
+valid: that of the latest application. If it is revoked by the office, the one before it is valid again. This module
 uses no clock and no database.
 """
 
@@ -17,11 +17,11 @@ from services.cases.results.domain import RENEWED, SUPERSEDED, VALID, Content, R
 
 @dataclass(frozen=True, slots=True)
 class Held:
-    """A certificate, with what decides its place among the others.
+    """A certificate, with what decides its position among the others.
 
     `since` is the time when its application was filed, or when an officer has decided that it counts more than a newer
-    one. `replaced_by` is the id of the certificate that has taken its place. `is_decided` says that the approval is
-    still the last decision on its case, and that no check has found its declarations untrue.
+    one. `replaced_by` is the id of the certificate that has replaced it. `is_decided` says that the approval is still
+    the last decision on its case, and that no check has found its declarations untrue.
     """
 
     result: Result
@@ -36,7 +36,7 @@ class Held:
 
     @property
     def is_standing(self) -> bool:
-        """Return whether the certificate is only invalid because another one has taken its place."""
+        """Return whether the certificate is only invalid because another one has replaced it."""
         return self.is_decided and (self.result.status, self.result.end_reason) == (SUPERSEDED, RENEWED)
 
     def is_over(self, day: date) -> bool:
@@ -55,7 +55,7 @@ def behind(held: Sequence[Held], last: str) -> list[Held]:
 
 
 def heir(held: Sequence[Held], undone: str, today: date, *, keeps_day: bool = False) -> Result | None:
-    """Return the certificate that is valid again after `undone` was taken back. This is the latest one that has not
+    """Return the certificate that is valid again after `undone` was revoked. This is the latest one that has not
     expired, or the latest one if all have expired. It gets the latest last day of all candidates; with `keeps_day` it
     keeps its own."""
     standing = [each for each in behind(held, undone) if each.is_standing]
@@ -75,7 +75,7 @@ def newer_than(held: Sequence[Held], order: tuple[Any, ...], today: date) -> Hel
 def last_day_after(
     issued_on: date, months: int | None, former: Sequence[Held], renewed: date | None = None
 ) -> date | None:
-    """Return the last day of a certificate that takes the place of the `former` ones.
+    """Return the last day of a certificate that replaces the `previous` ones.
 
     A renewal begins where the old certificate ends: `renewed` is its last day. Nobody loses a day that they had.
     """

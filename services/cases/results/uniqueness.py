@@ -1,4 +1,5 @@
-"""Keeps two results from having one number: a number of a series (`x-number`), or a value that is `x-unique`."""
+"""Uniqueness checks that keep two results from having one number: a number of a series (`x-number`), or a value that is
+`x-unique`."""
 
 from __future__ import annotations
 
@@ -20,7 +21,7 @@ from services.cases.workflow import renewal
 
 _PLACEHOLDER: Final = re.compile(r"\{[^{}]*\}")
 _DIGITS: Final = re.compile("[0-9]+")
-# without this lock two decisions at the same time would not see each other's number
+# without this advisory lock two decisions at the same time would not see each other's number
 _LOCK: Final = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('result number ' || key, 0))"
     " FROM unnest(CAST(:keys AS text[])) AS key"
@@ -36,7 +37,7 @@ def unique_in(tx: Transaction, item: ServiceItem, stated: Mapping[str, Any]) -> 
 
 def lock_and_list(tx: Transaction, numbers: Collection[object]) -> list[tuple[Result, Content]]:
     """Lock these numbers until the end of the transaction, and list the results that may have one of them."""
-    # always in the same order, so that two decisions cannot wait for each other
+    # always in the same order, so that two decisions cannot deadlock
     tx.session.execute(_LOCK, {"keys": sorted(map(key_of, numbers))})
     return printed_numbers.list_same(tx, numbers)
 

@@ -130,7 +130,7 @@ def download_view(row: Any) -> dict[str, Any]:
 
 
 def masked(name: str | None) -> str | None:
-    """Return only the first character of a name: enough to compare with a paper, too little to learn the name."""
+    """Mask a name: return only the first character: enough to compare with a document, too little to learn the name."""
     return f"{name[:1]}**" if name else None
 
 

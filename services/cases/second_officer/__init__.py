@@ -1,2 +1,2 @@
-"""Decides whether an act against an applicant, such as revoking a permit, needs two officers, and stores the requests
-for a second one."""
+"""The four-eyes principle: decides whether an action against an applicant, such as revoking a permit, needs two
+officers, and stores the requests for a second one."""

@@ -1,4 +1,4 @@
-"""The rules for revoking an applicant's approved permit, or their right to make declarations.
+"""The four-eyes rules for revoking an applicant's approved permit, or their right to make declarations.
 
 This module uses no clock and no database.
 """
@@ -13,7 +13,7 @@ REOPEN: Final = "reopen"
 REVOKE: Final = "revoke"
 UNTRUE: Final = "untrue"
 ACTS: Final = (REOPEN, REVOKE, UNTRUE)
-"""The acts that take something back: to reopen an approved case, to revoke its result, and to find a declaration
+"""The actions that take something back: to reopen an approved case, to revoke its result, and to find a declaration
 untrue."""
 
 ALONE_FOR: Final = timedelta(minutes=10)
@@ -29,8 +29,8 @@ makes it unnecessary."""
 @dataclass(frozen=True, slots=True)
 class Approval:
     """The last approval of a case. `counts` says whether its result is valid, or can become valid again when its
-    successor is taken back. `is_taken` says whether anybody has downloaded the result. `is_sanctioned` says whether it
-    was revoked for another reason than a mistake, or its declarations were found untrue."""
+    successor is revoked. `is_taken` says whether anybody has downloaded the result. `is_sanctioned` says whether it was
+    revoked for another reason than a mistake, or its declarations were found untrue."""
 
     by: str
     at: datetime
@@ -45,7 +45,7 @@ class Approval:
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """One officer asks a colleague to confirm an act. `reason` is a code of `results.domain.REVOCATION_REASONS`, and
+    """One officer asks a colleague to confirm an action. `reason` is a code of `results.domain.REVOCATION_REASONS`, and
     the applicant reads the `note`."""
 
     id: str

@@ -1,4 +1,5 @@
-"""Decides whether an act needs a second officer. Whoever does the act has locked the case."""
+"""Decides whether an action needs a second officer (four-eyes principle). Whoever does the action has locked the
+case."""
 
 from __future__ import annotations
 
@@ -15,13 +16,13 @@ _GONE = (states.RESULT_UNDER_WAY, states.RESULT_AT_HALL)
 
 
 def require_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: bool = False) -> None:
-    """Raise `NotPermitted` if the actor may not do this act alone (`needs_second_officer`)."""
+    """Raise `NotPermitted` if the actor may not do this action alone (`needs_second_officer`)."""
     if needs_second_officer(tx, case, act, is_mistake=is_mistake):
         raise NotPermitted(act, SECOND_OFFICER)
 
 
 def needs_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: bool = False) -> bool:
-    """Return whether the act revokes an approval or a right of the applicant, and the actor may not do that alone.
+    """Return whether the action revokes an approval or a right of the applicant, and the actor may not do that alone.
 
     The department's supervisor may act alone, and so may an officer who confirms a colleague's request. An officer who
     has approved by mistake (`is_mistake`) may undo that for some minutes, unless the result was already given out. A
@@ -59,6 +60,6 @@ def _is_supervisor(tx: Transaction, case: Case) -> bool:
 
 
 def end_request(tx: Transaction, case: Case, acts: Collection[str] = ACTS) -> None:
-    """End the open request for one of these acts, because the actor does it, or makes it impossible."""
+    """End the open request for one of these actions, because the actor does it, or makes it impossible."""
     if case.status == states.CLOSED:
         store.end(tx.session, case.number, tx.actor.hand, tx.now, acts)

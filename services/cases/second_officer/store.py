@@ -119,13 +119,13 @@ def confirm(session: Session, number: str, by: str, now: datetime) -> None:
 
 
 def end(session: Session, number: str, by: str, now: datetime, acts: Collection[str] = ACTS) -> None:
-    """End the open request of a case, if there is one for one of these acts. Somebody has withdrawn or declined it, or
-    done something after which it is not needed."""
+    """End the open request of a case, if there is one for one of these actions. Somebody has withdrawn or declined it,
+    or done something after which it is not needed."""
     session.execute(_END, {"number": number, "by": by, "now": now, "outcome": ENDED, "acts": list(acts)})
 
 
 def list_askers(session: Session, number: str) -> dict[datetime, str]:
-    """Map the time of each act that a colleague has confirmed to the officer who had asked for it."""
+    """Map the time of each action that a colleague has confirmed to the officer who had asked for it."""
     return {row.ended_at: row.asked_by for row in _CONFIRMED.execute(session, {"number": number})}
 
 

@@ -1,1 +1,2 @@
-"""Asks a colleague to confirm an act such as a revocation, and does the act when the colleague agrees."""
+"""Confirmation by a second officer (four-eyes principle): asks a colleague to confirm an action such as a revocation,
+and does it when the colleague agrees."""

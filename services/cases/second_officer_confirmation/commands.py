@@ -1,4 +1,5 @@
-"""An officer asks a colleague to confirm an act, and the colleague does it. Either of them can end the request."""
+"""The use cases of the four-eyes principle: an officer asks a colleague to confirm an action, and the colleague does
+it. Either of them can end the request."""
 
 from __future__ import annotations
 
@@ -28,10 +29,11 @@ END = "end_taking_back"
 def ask(
     tx: Transaction, number: str, act: object, *, reason: object = None, note: object = None, versions: Versions = None
 ) -> str:
-    """Ask a colleague to confirm the act, and return the id of the request. It replaces the officer's earlier one.
+    """Ask a colleague to confirm the action, and return the id of the request. It replaces the officer's earlier one.
 
-    The same errors are raised as for the act itself, so that a colleague never confirms something that is not possible.
-    `ActionNotAllowed` is also raised if the actor may do it alone, or if a colleague has asked for something already.
+    The same errors are raised as for the action itself, so that a colleague never confirms something that is not
+    possible. `ActionNotAllowed` is also raised if the actor may do it alone, or if a colleague has asked for something
+    already.
     """
     if act not in ACTS:
         raise InvalidInput([Fault(pointer="/act", rule="enum", value=list(ACTS))])
@@ -52,7 +54,7 @@ def ask(
 
 
 def _require_possible(tx: Transaction, case: Case, act: str, reason: object, note: object, versions: Versions) -> str:
-    """Check everything that the act needs besides a second officer, and return the note for the applicant."""
+    """Check everything that the action needs besides a second officer, and return the note for the applicant."""
     if act == REVOKE:
         return results.require_revocable(tx, case.number, reason, note)[2]
     if act == UNTRUE:

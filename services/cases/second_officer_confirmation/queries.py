@@ -1,4 +1,5 @@
-"""What officers see of acts that need two of them: on the page of a case, and in their worklist."""
+"""What officers see of actions that need two of them (four-eyes principle): on the page of a case, and in their
+worklist."""
 
 from __future__ import annotations
 
@@ -24,7 +25,7 @@ TAKING_BACK: Final = ("case.reopened", "case.result-revoked", "case.declaration-
 
 
 def askers_of(tx: Transaction, case: Case, history: Sequence[Any]) -> dict[datetime, str]:
-    """Map the times of entries in the history to the officers who had asked a colleague for these acts."""
+    """Map the times of entries in the history to the officers who had asked a colleague for these actions."""
     is_staff = states.OFFICER in roles.parts_of(tx.actor, case)
     has_any = is_staff and any(entry.event in TAKING_BACK for entry in history)
     return store.list_askers(tx.session, case.number) if has_any else {}
@@ -45,8 +46,8 @@ def shared_view(
     actions: Collection[str],
     may_check: bool,
 ) -> dict[str, Any]:
-    """Return for which acts the reader needs a colleague, and the open request. `actions` are those that the reader may
-    do alone, and `may_check` says whether they may record the check of a declaration."""
+    """Return for which actions the reader needs a colleague, and the open request. `actions` are those that the reader
+    may do alone, and `may_check` says whether they may record the check of a declaration."""
     if case.status != states.CLOSED or states.OFFICER not in roles.parts_of(tx.actor, case):
         return {}
     needed = [REOPEN] if REOPEN not in actions else []

@@ -1,4 +1,4 @@
-"""The entrypoints of acts that need two officers."""
+"""The entrypoints of actions that need two officers (four-eyes principle)."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class TakingBackEntrypoints(CasesBase):
         versions: list[int] | str | None = None,
         name: str | None = None,
     ) -> dict[str, Any]:
-        """Ask a colleague to confirm an act (`second_officer.domain.ACTS`). Return the `id` of the request.
+        """Ask a colleague to confirm an action (`second_officer.domain.ACTS`). Return the `id` of the request.
 
         `name` is the officer's, because the colleague reads who asks.
         """

@@ -87,7 +87,7 @@ def allowing(agreements: Iterable[Agreement], kind: str, item: str, now: datetim
 
 
 def require_terms(source: str, reference: str, terms: Terms, known: Known, now: datetime) -> None:
-    """Check the terms. Raise `InvalidInput` with all faults."""
+    """Validate the terms. Raise `InvalidInput` with all errors."""
     faults = [*_faults_of_names(source, reference, known), *_faults_of_scope(terms, known)]
     if terms.ends_at <= max(now, terms.starts_at):
         faults.append(Fault(pointer="/until", rule="future", value=terms.ends_at.isoformat()))

@@ -55,7 +55,7 @@ def end_registry(session: Session, name: str, now: datetime) -> None:
 @dataclass(frozen=True, slots=True)
 class Wanted:
     """A request for evidence: its id, case or draft, number of times asked, source, kind, and service item. `kind` is
-    None if nothing describes the paper."""
+    None if nothing describes the document."""
 
     evidence: str
     number: str
@@ -66,7 +66,7 @@ class Wanted:
 
 
 def ask(session: Session, seal: Seal, wanted: Wanted, keys: Mapping[str, str], until: datetime, now: datetime) -> bool:
-    """Ask the source's register, with the time limit `until`.
+    """Ask the source's register, with the deadline `until`.
 
     Return False if the source has no register for this kind, or if these keys cannot be looked up. The source is then
     asked in other ways. A repeated call adds nothing.
@@ -82,7 +82,7 @@ def ask(session: Session, seal: Seal, wanted: Wanted, keys: Mapping[str, str], u
 
 
 def prolong(session: Session, evidence: str, until: datetime) -> None:
-    """Extend the time limit of the questions about this evidence."""
+    """Extend the deadline of the questions about this evidence."""
     store.prolong(session, evidence, until)
 
 

@@ -14,7 +14,7 @@ REGISTERS = {
     "households": ("public-security", True, ("household-register", "resident-identity-card")),
 }
 """Map each register to its owner, whether that is a department, and its kinds of evidence. The name of a register is
-also the path of its address."""
+also the path of its URL."""
 
 _REFERENCE = "demo"
 _YEARS = timedelta(days=3_650)
@@ -23,7 +23,7 @@ _YEARS = timedelta(days=3_650)
 def seed_registers(session: Session, url: str | None, now: datetime) -> None:
     """Add the demo's registers and agreement. Repeated calls do not reopen an ended agreement or extend a running one.
 
-    `url` is the address of the demo's registers; without it, none are added.
+    `url` is the URL of the demo's registers; without it, none are added.
     """
     if url is not None:
         for name, (owner, is_department, kinds) in REGISTERS.items():

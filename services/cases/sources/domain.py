@@ -30,7 +30,7 @@ class Registry:
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """A question that this process has reserved. It is about `evidence` of the case `number`, or of the draft.
+    """A question that this process has claimed. It is about `evidence` of the case `number`, or of the draft.
 
     `asks` counts how often the evidence was requested, `attempts` how often this question was sent, including this
     time. `keys` are the search keys.
@@ -48,7 +48,7 @@ class Asked:
 
 
 def require_registry(registry: Registry, known: Known, *, plain: bool) -> None:
-    """Check a register. Raise `InvalidInput` with all faults. `plain` allows http, for local runs."""
+    """Validate a register. Raise `InvalidInput` with all errors. `plain` allows http, for local runs."""
     faults = [
         Fault(pointer=f"/{pointer}", rule="owner", value=value)
         for pointer, value in (("name", registry.name), ("owner", registry.owner))
@@ -66,7 +66,7 @@ def require_registry(registry: Registry, known: Known, *, plain: bool) -> None:
 
 
 def _is_address(url: str, *, plain: bool) -> bool:
-    """Return whether this is the address of a host, with an optional path.
+    """Return whether this is the URL of a host, with an optional path.
 
     A user name or a password is not allowed in it, because it would appear in logs.
     """

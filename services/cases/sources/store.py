@@ -23,7 +23,7 @@ log = logging.getLogger(__name__)
 
 _REGISTRY = tuple(registries.c[field.name] for field in fields(Registry))
 
-# A process locks a register's row while it takes questions, so that two replicas do not count free places at the same
+# A process locks a register's row while it takes questions, so that two replicas do not count free slots at the same
 # time. A locked row is skipped until the next turn. Only registers with due questions are locked, so nothing is locked
 # while there is nothing to do.
 _HOLD = text(
@@ -153,11 +153,11 @@ def claim(
     now: datetime,
     taken_until: datetime,
 ) -> list[Asked]:
-    """Reserve due questions until `taken_until`.
+    """Claim due questions with a lease until `taken_until`.
 
     If the process dies before it saves the result, another one takes over. `usable` are the registers that this process
-    can ask. `each` limits the open questions to one register over all replicas, and `most` limits the new questions in
-    total. A question that cannot be unsealed is finished.
+    can ask. `each` limits the open questions to one register over all replicas, and `limit` limits the new questions in
+    total. A question that cannot be decrypted is finished.
     """
     held = list(session.execute(_HOLD, {"usable": list(usable), "now": now}).scalars())
     if not held:
@@ -207,7 +207,7 @@ def put_off(session: Session, question: str, until: datetime) -> None:
 
 
 def prolong(session: Session, evidence: str, until: datetime) -> None:
-    """Give all open questions about this evidence another time limit."""
+    """Give all open questions about this evidence another deadline."""
     row = registry_questions.c
     still = update(registry_questions).where(row.evidence == evidence, row.outcome.is_(None))
     session.execute(still.values(until=until))
@@ -221,7 +221,7 @@ def finish_of_registry(session: Session, registry: str, outcome: str, now: datet
 
 
 def finish_late(session: Session, now: datetime) -> None:
-    """Finish questions whose time limit has passed, at most 100."""
+    """Finish questions whose deadline has passed, at most 100."""
     row = registry_questions.c
     late = select(row.id).where(row.outcome.is_(None), row.until <= now).limit(100).with_for_update(skip_locked=True)
     over = update(registry_questions).where(row.id.in_(late.scalar_subquery())).values(_over("late", now))

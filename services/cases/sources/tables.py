@@ -49,10 +49,10 @@ registry_questions = Table(
     Column("asks", SmallInteger, nullable=False),
     Column("kind", Text, nullable=False),
     Column("item", Text, nullable=False),
-    Column("keys", LargeBinary),  # sealed
+    Column("keys", LargeBinary),  # encrypted
     Column("attempts", Integer, nullable=False, server_default="0"),
     Column("next_attempt_at", _Moment),
-    Column("taken_until", _Moment),  # reserved by the process that sends it
+    Column("taken_until", _Moment),  # the lease of the process that sends it
     Column("until", _Moment, nullable=False),
     Column("asked_at", _Moment, nullable=False),
     Column("outcome", Text),

@@ -1,1 +1,1 @@
-"""A department's standard texts, from which its officers choose what they write to people."""
+"""A department's standard texts (canned responses), from which its officers choose what they write to people."""

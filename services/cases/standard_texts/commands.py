@@ -1,4 +1,4 @@
-"""The use cases of standard texts: adding, changing and removing them."""
+"""The use cases of standard texts: adding, changing and removing them, with optimistic locking."""
 
 from __future__ import annotations
 

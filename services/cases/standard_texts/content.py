@@ -1,4 +1,4 @@
-"""Reads the fields of a standard text from a request. Every fault names its place."""
+"""Parses and validates the fields of a standard text from a request. Every error names its field by a JSON pointer."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class Content:
 
 
 def read(fields: Mapping[str, Any], catalogue: Catalogue, department: str) -> Content:
-    """Return the fields of a standard text from a request, cleaned. Raise `InvalidInput`, which names every fault."""
+    """Return the fields of a standard text from a request, cleaned. Raise `InvalidInput`, which names every error."""
     faults: list[Fault] = []
     item, used_for = fields.get("item") or None, fields.get("used_for") or None
     if item is not None and (item not in catalogue or department not in catalogue.get(item).departments):

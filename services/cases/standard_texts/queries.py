@@ -41,7 +41,7 @@ def list_for_case(tx: Transaction, case: Case, actions: Collection[str], reader:
 
     `reader` is the officer's language. Each text is in the language of the applicant, followed by the officer's own if
     that is another one. Texts for the case's service item come first. If no action needs a text, the database is not
-    asked.
+    queried.
     """
     uses = domain.uses_now(actions)
     if not uses:

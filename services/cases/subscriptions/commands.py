@@ -136,7 +136,7 @@ def _position_before(session: Session, time: datetime | None) -> int:
 
 
 def change_subscription(tx: Transaction, name: str, changes: Mapping[str, Any]) -> dict[str, Any]:
-    """Change the filter of a subscription, or the address of its webhook. What `changes` does not name stays.
+    """Change the filter of a subscription, or the URL of its webhook. What `changes` does not name stays.
 
     The new filter applies to all events that are committed later. The agreements are checked again even if the filter
     stays, so that a subscription can switch to a new agreement.
@@ -175,7 +175,7 @@ def end_subscription(tx: Transaction, name: str) -> None:
 
 
 def replay_subscription(tx: Transaction, name: str, start: str, end: str | None) -> dict[str, Any]:
-    """Send a range of the history to the subscription again, in addition to new events."""
+    """Replay a range of the history to the subscription, in addition to new events."""
     first, last = domain.require_range(start, end, tx.now)
     store.lock_owner(tx.session, domain.owner_of(tx.actor, tx.catalogue.all()).name)
     subscription = queries.require_visible(tx, name)
@@ -189,7 +189,7 @@ def replay_subscription(tx: Transaction, name: str, start: str, end: str | None)
 
 
 def _require_room(session: Session, subscription: Subscription, now: datetime) -> None:
-    """Check that a range of the history may be sent to the subscription again, and raise an error if not.
+    """Check that a range of the history may be replayed to the subscription, and raise an error if not.
 
     A requested range can be as long as the whole history, and sending it is much work. So each subscription gets only
     one range at a time, with a pause between them, and none if nobody reads its events.
@@ -208,7 +208,7 @@ def _require_room(session: Session, subscription: Subscription, now: datetime) -
 
 
 def settle_dead_letters(tx: Transaction, name: str, action: str, events: Sequence[str] | None) -> dict[str, Any]:
-    """Ask the relay to put dead letters back into the queue (`retry`) or to delete them (`drop`).
+    """Ask the relay to requeue dead letters (`retry`) or to delete them (`drop`).
 
     `events` has their ids; None means all. There is one request at a time, because each reads all dead letters.
     """

@@ -38,7 +38,7 @@ MOST_SUBSCRIPTIONS: Final = 100
 """The limit for active subscriptions of one owner."""
 
 MOST_NEW_SUBSCRIPTIONS: Final = 200
-"""The limit for new subscriptions of one owner in 24 hours.
+"""The rate limit for new subscriptions of one owner in 24 hours.
 
 Each new subscription may be sent the whole history, so ending and creating subscriptions again needs a limit too.
 """
@@ -50,13 +50,13 @@ While the relay does this, the events of all subscribers wait.
 """
 
 MOST_WAITING: Final = 100_000
-"""The largest number of waiting events with which a range of the history is sent to a subscription again.
+"""The largest number of waiting events with which a range of the history is replayed to a subscription.
 
 If more events wait, probably nobody reads them, and the broker would have to keep everything.
 """
 
 REPLAY_PAUSE: Final = timedelta(minutes=1)
-"""The pause between two ranges that are sent to one subscription.
+"""The pause between two replays to one subscription.
 
 The relay counts waiting events every few seconds, so the number is up to date after this pause.
 """
@@ -167,7 +167,7 @@ class Subscription:
 class Agreement:
     """The events that `grantee` may receive in addition to its own, and the end of this permission.
 
-    `reference` is the reference on the signed paper.
+    `reference` is the reference on the signed document.
     """
 
     id: str
@@ -185,8 +185,8 @@ class ReferenceTaken(Exception):
 def owner_of(actor: Actor, offers: Iterable[Offer]) -> Owner:
     """Return the owner for whom the actor subscribes.
 
-    Programs subscribe for their department or organisation, officers for their department. Officers at a region's hall
-    may not subscribe, because a subscription has the cases of all regions.
+    API clients subscribe for their department or organisation, officers for their department. Officers at a region's
+    hall may not subscribe, because a subscription has the cases of all regions.
     """
     names = {name for offer in offers for name in offer.departments}
     owner = _owner_of_program(actor) if is_program(actor) else _owner_of_officer(actor)
@@ -282,7 +282,7 @@ def require_future(ends_at: datetime, now: datetime) -> None:
 
 
 def beyond_own(wanted: EventFilter, owner: Owner) -> EventFilter | None:
-    """Return the part of the filter `wanted` that needs an agreement.
+    """Return the part of the filter that needs an agreement.
 
     Return None if the owner may receive everything without one.
     """
@@ -299,7 +299,7 @@ def is_of_own_filings(wanted: EventFilter, owner: Owner) -> bool:
 
 
 def covering(agreements: Iterable[Agreement], wanted: EventFilter, now: datetime) -> Agreement | None:
-    """Return the valid agreement that allows all of `wanted` and ends last, or None."""
+    """Return the valid agreement that allows all of `event_filter` and ends last, or None."""
     allowing = [
         agreement
         for agreement in agreements

@@ -1,4 +1,5 @@
-"""Checks filters of subscriptions and agreements against the catalogue. This module uses no clock and no database."""
+"""Validates the event filters of subscriptions and agreements against the catalogue. This module uses no clock and no
+database."""
 
 from __future__ import annotations
 
@@ -39,7 +40,7 @@ class Offer(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class PartnerOffer:
-    """A service item as a partner sees it. The events of cases that it has filed have its name in the place of a
+    """A service item as a partner sees it. The events of cases that it has filed have its name in place of a
     department's, too."""
 
     code: str
@@ -53,7 +54,7 @@ class PartnerOffer:
 
 
 def require_filter(parts: Mapping[str, Sequence[str]], offers: Collection[Offer], department: str = ANY) -> EventFilter:
-    """Return a filter that at least one service item matches. Raise `InvalidInput` with every fault.
+    """Return a filter that at least one service item matches. Raise `InvalidInput` with every error.
 
     `department` is the default for `departments`.
     """

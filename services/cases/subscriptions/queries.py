@@ -44,7 +44,7 @@ def list_replays(tx: Transaction, name: str, cursor: str | None, limit: int | No
 
 
 def get_settling(tx: Transaction, name: str, request: str) -> dict[str, Any]:
-    """Return the progress of a request about dead letters."""
+    """Return the progress of a request to requeue or delete dead letters."""
     return settling_view(require_settling(tx.session, require_visible(tx, name), request))
 
 

@@ -1,4 +1,4 @@
-"""The relay's data about subscription queues.
+"""The state of subscription queues, as the relay records it.
 
 These are replays of the history, the numbers of waiting events, and requests about dead letters.
 """
@@ -78,9 +78,9 @@ class Replay:
 
 @dataclass(frozen=True, slots=True)
 class Settling:
-    """A request to put dead letters back or to delete them.
+    """A request to requeue dead letters or to delete them.
 
-    `events` has their ids; None means all. `done` is how many were put back or deleted.
+    `events` has their ids; None means all. `done` is how many were requeued or deleted.
     """
 
     id: str
@@ -129,7 +129,7 @@ def count_waiting(session: Session, queues: list[str]) -> dict[str, int]:
 
 
 def is_settling(session: Session, queue: str) -> bool:
-    """Return whether dead letters of the queue are being put back or deleted."""
+    """Return whether dead letters of the queue are being requeued or deleted."""
     of_queue = exists().where(
         queue_requests.c.queue == queue,
         queue_requests.c.action.in_((RETRY, DROP)),

@@ -59,8 +59,8 @@ _KEEP_FORMER = text(
     "INSERT INTO former_filters (queue, patterns, agreement)"
     " SELECT :queue, patterns, agreement FROM subscriptions WHERE id = :id AND patterns <> CAST(:patterns AS text[])"
 )
-# a former filter is needed until the relay has handled everything from before the change, because a lost queue is
-# filled again from the history; the filters of a removed queue have `until` 0
+# a previous filter (`former_filters`) is needed until the relay has handled everything from before the change, because
+# a lost queue is filled again from the history; the filters of a removed queue have `until` 0
 _DELETE_FORMER = text(
     "DELETE FROM former_filters WHERE changed_at < :before AND (until = 0 OR EXISTS (SELECT FROM queue_positions"
     " WHERE queue_positions.queue = former_filters.queue AND until <= handled AND except_last = 0))"
@@ -169,7 +169,7 @@ def count_made(session: Session, owner: str, since: datetime) -> int:
 
 
 def keep_former(session: Session, subscription: Subscription) -> bool:
-    """Save the former filter of a changed subscription for the events that were committed until now.
+    """Save the previous filter of a changed subscription for the events that were committed until now.
 
     Return False if the new filter selects the same events.
     """
@@ -252,7 +252,7 @@ def delete_removed(session: Session, before: datetime) -> int:
 
 
 def delete_former(session: Session, before: datetime) -> None:
-    """Delete former filters that nobody needs any more, if they were replaced before this time."""
+    """Delete previous filters that nobody needs any more, if they were replaced before this time."""
     session.execute(_DELETE_FORMER, {"before": before})
 
 

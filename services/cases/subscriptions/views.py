@@ -62,9 +62,9 @@ def replay_view(replay: Replay, last_position: int) -> dict[str, Any]:
 
 
 def settling_view(settling: Settling) -> dict[str, Any]:
-    """Return the state of a request to put dead letters back into the queue or to delete them.
+    """Return the state of a request to requeue dead letters or to delete them.
 
-    `done` is the number of dead letters that were put back or deleted.
+    `done` is the number of dead letters that were requeued or deleted.
     """
     return {
         "id": settling.id,

@@ -1,4 +1,4 @@
-"""The webhook of a subscription: its address, its first secret, and the number of events that it still has to send.
+"""The webhook of a subscription: its URL, its first secret, and the number of events that it still has to send.
 
 What its owner sees and does later is in `services.cases.webhooks`.
 """
@@ -17,15 +17,15 @@ from chassis.webhooks.ssrf_guard import UrlRefused, parse
 from contracts.errors import InvalidInput
 
 _ADD = text("INSERT INTO webhooks (subscription, url, secret) VALUES (:subscription, :url, :secret)")
-# try a new address at once, with one request; but if it was changed a moment ago, a pause after failures continues,
-# because repeated changes could otherwise prevent all pauses
+# try a new URL at once, with one request; but if it was changed a moment ago, the backoff after failures continues,
+# because repeated changes could otherwise prevent all backoff
 _MOVE = text(
     "UPDATE webhooks SET url = :url, disabled_at = NULL, failures = GREATEST(failures, 1), resumed_at = now(),"
     " rests_until = CASE WHEN resumed_at > now() - interval '10 seconds' THEN rests_until END"
     " WHERE subscription = :subscription AND url <> :url"
 )
 # skip locked deliveries, because the dispatcher locks deliveries before their webhook and waiting would be a deadlock;
-# they are being sent to the former address, and their next attempt stays as planned
+# they are being sent to the previous URL, and their next attempt stays as planned
 _TRY_AT_ONCE = text(
     "UPDATE webhook_deliveries SET attempts = 0, next_attempt_at = now() WHERE id IN (SELECT id FROM webhook_deliveries"
     " WHERE subscription = :subscription AND next_attempt_at IS NOT NULL FOR UPDATE SKIP LOCKED)"
@@ -39,7 +39,7 @@ _COUNT_UNSENT = text(
 
 @dataclass(frozen=True, slots=True)
 class NewWebhook:
-    """A new webhook. `secret` is shown to the owner once; `sealed` is stored."""
+    """A new webhook. `secret` is shown to the owner once; `encrypted` is stored."""
 
     url: str
     secret: str
@@ -68,7 +68,7 @@ def require_url(url: str | None, *, plain_at_loopback: bool) -> None:
 
 
 def move(session: Session, subscription: str, url: str) -> None:
-    """Change the address of a webhook, and send the waiting events there at once."""
+    """Change the URL of a webhook, and send the waiting events there at once."""
     if session.execute(_MOVE, {"subscription": subscription, "url": url}).rowcount:
         session.execute(_TRY_AT_ONCE, {"subscription": subscription})
 
@@ -84,5 +84,5 @@ def urls(session: Session, subscriptions: Iterable[str]) -> dict[str, str]:
 
 
 def count_unsent(session: Session, subscription: str, most: int) -> int:
-    """Count the events that wait to be sent to the webhook, up to `most`."""
+    """Count the events that wait to be sent to the webhook, up to `limit`."""
     return int(session.execute(_COUNT_UNSENT, {"subscription": subscription, "most": most}).scalar_one())

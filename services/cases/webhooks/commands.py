@@ -22,7 +22,7 @@ from services.cases.transaction import Transaction
 from services.cases.webhooks import queries, store
 
 FORMER_SECRET_LIFE = timedelta(hours=24)
-"""How long after a rotation requests are also signed with the former secret."""
+"""How long after a rotation requests are also signed with the previous secret."""
 
 RESUME_PAUSE = timedelta(seconds=10)
 """The pause between two requests to resume an endpoint."""
@@ -32,7 +32,7 @@ _TEST_SUBJECT = "test"
 
 
 def rotate_secret(tx: Transaction, name: str, seal: Seal) -> dict[str, str]:
-    """Create a new secret, which is shown once. Requests are also signed with the former secret for one day.
+    """Create a new secret, which is shown once. Requests are also signed with the previous secret for one day.
 
     Older secrets stop working at once.
     """
@@ -43,7 +43,7 @@ def rotate_secret(tx: Transaction, name: str, seal: Seal) -> dict[str, str]:
 
 
 def resume_webhook(tx: Transaction, name: str) -> None:
-    """Send to an endpoint at once although it is paused after failures, or has answered 410 Gone.
+    """Send to an endpoint at once although it is paused after failures, or has responded with 410 Gone.
 
     One request is sent first. If it succeeds, the others follow. This can be repeated only after `RESUME_PAUSE`,
     because a slow and failing endpoint that is resumed in a loop would never be paused.
@@ -66,8 +66,8 @@ def retry_delivery(tx: Transaction, name: str, delivery: int) -> dict[str, Any]:
 
 
 def send_test(tx: Transaction, name: str) -> dict[str, Any]:
-    """Send an event without data, signed and retried like any other. An earlier test that waits for a retry is given
-    up."""
+    """Send an event without data, signed and retried like any other. An earlier test that waits for a retry is marked
+    as failed."""
     subscription = _require_standing(tx, name)
     store.give_up(tx.session, subscription.id, _TEST_SUBJECT, tx.now)
     if store.is_unfinished(tx.session, subscription.id, _TEST_SUBJECT):

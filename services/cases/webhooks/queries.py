@@ -41,7 +41,7 @@ def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
 
 
 def get_overview(tx: Transaction, name: str, cursor: str | None) -> dict[str, Any]:
-    """Return everything that the page of a subscription shows, in one call.
+    """Return everything that the page of a subscription shows, in one RPC.
 
     `cursor` is for further pages of the attempts. `webhook`, `failed` and `attempts` are None if the subscription is
     not delivered by webhook.

@@ -1,4 +1,4 @@
-"""The statements for webhooks, their deliveries and attempts."""
+"""The SQL statements for webhooks, their deliveries and attempts."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The rules of work on a case: its states, the steps of its item's procedure, who may do what, and the time limits."""
+"""The workflow of a case: its state machine, the steps of its item's procedure, permissions, and deadlines."""

@@ -1,4 +1,4 @@
-"""The input of an action, and everything else that its result depends on."""
+"""The context of an action: its input, and everything else that its result depends on."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Missing:
 
     def to_dict(self) -> dict[str, str]:
         """Return what was asked for, without the reason. The history stores the reasons separately, because replicas of
-        the former release cannot read a `Missing` with an unknown field."""
+        the previous release cannot read a `Missing` with an unknown field."""
         named = {"document": self.document, "field": self.field, "text": self.text}
         return {name: value for name, value in named.items() if value}
 

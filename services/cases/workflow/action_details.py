@@ -1,4 +1,4 @@
-"""Reads the details of an action from JSON. Every error names its place."""
+"""Parses the details of an action from JSON. Every error names its field by a JSON pointer."""
 
 from __future__ import annotations
 
@@ -125,7 +125,7 @@ def _seen(raw: object) -> tuple[str, ...] | None:
 
 
 def _papers(raw: object) -> tuple[Paper, ...]:
-    """Read which papers are passed on, from a list of `{"document", "form", "copies"}`.
+    """Read which paper documents are passed on, from a list of `{"document", "form", "copies"}`.
 
     The defaults are an original and one copy.
     """

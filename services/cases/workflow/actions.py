@@ -1,7 +1,8 @@
-"""The actions on a case: who may do them, when, and what follows. This module uses no clock and no database.
+"""Runs the actions of the state machine: who may do them, when, and what follows. This module uses no clock and no
+database.
 
-Each stage has its module: `allowing` decides whether the action is possible, `faults` checks its input, and `effects`
-computes the result. Changes without an action are in `passing`.
+Each stage has its module: `permissions` decides whether the action is possible, `validation` checks its input, and
+`effects` computes the result. Changes without an action are in `automatic_changes`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Changes that happen without an action: a case lapses, its time limits pass or move, or its assignee leaves.
+"""Automatic changes, which happen without an action: a case lapses, its deadlines pass or move, or its assignee leaves.
 
 This module uses no clock and no database.
 """
@@ -48,15 +48,15 @@ def pass_time(
 def follow_calendar(
     case: Case, now: datetime, *, procedure: Procedure, calendar: Calendar, rules: Rules = RULES
 ) -> Change:
-    """Return the case with its limits counted by another calendar."""
+    """Return the case with its deadlines calculated by another calendar."""
     return limits_moved(case, replace(case, **deadlines.counted_anew(case, procedure, calendar, now, rules)), now)
 
 
 def follow_region(case: Case, now: datetime, *, procedure: Procedure, former: Calendar, calendar: Calendar) -> Change:
-    """Return a transferred case with its limits counted by the calendar of its new region, which has other days off
-    than the `former` one.
+    """Return a transferred case with its deadlines calculated by the calendar of its new region, which has other days
+    off than the `previous` one.
 
-    The days that are left stay the same, and a limit that has passed does not move.
+    The days that are left stay the same, and a deadline that has passed does not move.
     """
     if case.clock_from is None:
         return Change(case, (), SYSTEM, before=case)
@@ -69,7 +69,7 @@ def follow_region(case: Case, now: datetime, *, procedure: Procedure, former: Ca
 
 
 def limits_moved(case: Case, moved: Case, now: datetime) -> Change:
-    """Return the change of a case whose limits were counted again.
+    """Return the change of a case whose deadlines were recalculated.
 
     If the promised last day or the applicant's last day changes, an event reports it. A promised day in the past is not
     reported.

@@ -32,8 +32,8 @@ class Case:
     `partner` is the organisation that has filed the case for the applicant, if one has. It gets the case's events,
     except those about ratings.
 
-    If the case was filed at the counter `filed_hall` of a region that does not decide it, `papers` says where its
-    papers are (`states.AT_HALL`, ...). `language` is the one that the applicant had chosen when they filed it.
+    If the case was filed at the counter `filed_hall` of a region that does not decide it, `papers` says where its paper
+    documents are (`states.AT_HALL`, ...). `language` is the one that the applicant had chosen when they filed it.
 
     `advisers` are those who are asked for an opinion on the case now (`services.cases.consultations`), separated by
     spaces: a department, or one of its officers as `department/account`. They may read the case until then.
@@ -46,7 +46,7 @@ class Case:
 
     The clock (`services.cases.workflow.deadlines`) runs since `clock_from`. `promised_left` and `statutory_left` are
     the days that were left then; `due_on` and `statutory_due_on` are the last days that follow from them. `due_stage`
-    is the last stage of the time limit that was reported.
+    is the last stage of the deadline that was reported.
     """
 
     number: str

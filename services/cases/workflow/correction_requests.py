@@ -24,7 +24,7 @@ from services.cases.workflow.action_context import Missing
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
 REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
 COMPLETES: Final = "completes_first"
-"""The detail of a request that names what a former system had asked for without saying so."""
+"""The detail of a request that names what a legacy system had asked for without saying so."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +85,7 @@ def named_first(history: Sequence[Any]) -> tuple[Missing, ...]:
 
 
 def empty_fields(named: Sequence[Missing], item: Mapping[str, Any], form: Mapping[str, Any]) -> list[Fault]:
-    """Return a fault for each requested field that is still empty.
+    """Return an error for each requested field that is still empty.
 
     Fields with a condition are left out, because other answers decide whether they are asked at all.
     """

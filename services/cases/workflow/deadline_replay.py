@@ -1,7 +1,7 @@
-"""Counts the clock of a case again from its history.
+"""Recalculates the deadlines of a case by replaying its history.
 
-The former release counted time in which the applicant was awaited, and could leave less than one whole working day. So
-some open cases had a wrong last day. This module uses no clock and no database.
+The previous release counted time in which the applicant was awaited, and could leave less than one whole working day.
+So some open cases had a wrong last day. This module uses no clock and no database.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ def recount(
     calendar: Calendar,
     rules: Rules,
 ) -> Change:
-    """Return the case with the limits that follow from its history: the type and the time of each entry.
+    """Return the case with the deadlines that follow from its history: the type and the time of each entry.
 
     Nobody gets less time than before. What was reported too early is taken back. The applicant's last day follows a new
     calendar, because afterwards the whole case counts as counted by it.
@@ -79,7 +79,7 @@ def _is_less(new: Any, old: Any) -> bool:
 def _reached(
     case: Case, history: Iterable[tuple[str, datetime]], calendar: Calendar, rules: Rules, now: datetime
 ) -> dict[str, Any]:
-    """Return the stage that the limits have really reached, but no later stage than was reported.
+    """Return the stage that the deadlines have really reached, but no later stage than was reported.
 
     A case may have been reported as overdue only while it waited for the applicant. If it is really overdue now, that
     still has to be reported.

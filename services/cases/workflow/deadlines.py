@@ -1,4 +1,4 @@
-"""The time limits of a case, in whole days as the law counts them.
+"""The deadlines of a case, in whole days as the law counts them.
 
 `chassis.domain.working_days` says how a period is counted. A case stores how many days are left. While it waits for the
 applicant or is suspended, no days are counted. So the remaining working days stay the same, however long the case waits
@@ -37,7 +37,7 @@ The source is the Administrative Licensing Law, article 32.
 """
 
 DUE_SOON, OVERDUE = 1, 2
-"""The first values of `due_stage`, which says how far the time limit of a case has come.
+"""The first values of `due_stage`, which says how far the deadline of a case has come.
 
 Each level of escalation after `OVERDUE` adds one.
 """
@@ -45,7 +45,7 @@ Each level of escalation after `OVERDUE` adds one.
 
 @dataclass(frozen=True, slots=True)
 class Escalation:
-    """One level of escalation: who is notified (`role`), and how many working days after the promised limit
+    """One level of escalation: who is notified (`role`), and how many working days after the promised deadline
     (`days`)."""
 
     days: int
@@ -118,11 +118,11 @@ def resumed(case: Case, procedure: Procedure, calendar: Calendar, at: datetime) 
 def counted_anew(
     case: Case, procedure: Procedure, calendar: Calendar, at: datetime, rules: Rules = RULES
 ) -> dict[str, Any]:
-    """Count the limits again because the calendar has changed. The numbers of days and their start stay the same.
+    """Recalculate the deadlines because the calendar has changed. The numbers of days and their start stay the same.
 
-    A limit that has passed does not move. A limit that becomes earlier leaves at least one whole working day, so that
-    no case becomes late through a calendar. The applicant's last day never moves earlier, because they may have been
-    told about it.
+    A deadline that has passed does not move. A deadline that becomes earlier leaves at least one whole working day, so
+    that no case becomes late through a calendar. The applicant's last day never moves earlier, because they may have
+    been notified of it.
     """
     today = day_of(at)
     fields: dict[str, Any] = {}
@@ -207,7 +207,7 @@ def last_day_begins(case: Case, calendar: Calendar, rules: Rules) -> datetime | 
 
 
 def stage_reached(case: Case, calendar: Calendar, rules: Rules, now: datetime) -> int:
-    """Return the stage that the promised limit has reached by `now`."""
+    """Return the stage that the promised deadline has reached by `now`."""
     stage = case.due_stage
     while (at := _stage_at(case, stage + 1, calendar, rules)) and at <= now:
         stage += 1
@@ -220,7 +220,7 @@ def is_beyond_statute(case: Case, now: datetime) -> bool:
 
 
 def due_state(case: Case) -> str:
-    """Return the state of the case's time limit for lists: `none`, `stopped`, `running`, `due_soon`, `overdue` or
+    """Return the state of the case's deadline for lists: `none`, `stopped`, `running`, `due_soon`, `overdue` or
     `escalated`."""
     if case.due_on is None:
         return "none"
@@ -262,8 +262,8 @@ def _last_before(case: Case, level: int, calendar: Calendar, rules: Rules) -> da
 def _runs(case: Case) -> bool:
     """Return whether the clock runs.
 
-    Replicas of the former release also start it for a provisional acceptance, until the case is counted anew
-    (`recounting`).
+    Replicas of the previous release also start it for a provisional acceptance, until the case is recalculated
+    (`deadline_replay`).
     """
     return case.clock_from is not None and case.status in RUNNING
 

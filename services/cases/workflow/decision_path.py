@@ -1,4 +1,4 @@
-"""Finds the actions that lead from the present state of a case to its approval or refusal in one go.
+"""Finds the actions that lead from the present state of a case to its approval or refusal in one step.
 
 These are at most the acceptance and the decision, so no step is recorded as done that nobody has confirmed. Each action
 must be allowed as if it were done alone.
@@ -18,7 +18,7 @@ from services.cases.workflow.permissions import is_allowed
 from services.cases.workflow.procedure import Procedure
 
 DECISIONS: Final[Mapping[str, str]] = {"accept_and_approve": "approve", "accept_and_refuse": "refuse"}
-"""Maps each decision in one go to the action that it ends with."""
+"""Maps each one-step decision to the action that it ends with."""
 
 
 def acts_to(name: str, actor: Actor, case: Case, procedure: Procedure) -> list[str]:

@@ -1,4 +1,5 @@
-"""Computes the result of a permitted action: the new case, its events, and the role in which the actor acted."""
+"""State transitions: computes the result of a permitted action: the new case, its events, and the role in which the
+actor acted."""
 
 from __future__ import annotations
 
@@ -64,7 +65,7 @@ def _taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
 
 def _provisionally_taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
     days = situation.procedure.provisional_days or 1
-    # whoever has shown their papers at the counter hears there what is to follow
+    # whoever has shown their documents at the counter hears there what is to follow
     is_present = situation.actor.channel == states.COUNTER and bool(situation.details.seen)
     return (
         _taken_up(situation, moved)
@@ -118,7 +119,7 @@ def _handed_back(situation: Situation, moved: Case) -> dict[str, Any]:
 def _transferred(situation: Situation, moved: Case) -> dict[str, Any]:
     """Return the fields of a case that is transferred to another office.
 
-    Its time limit does not change, because a wrong filing is not only the applicant's mistake.
+    Its deadline does not change, because a wrong filing is not only the applicant's mistake.
     """
     details = situation.details
     region = details.region or situation.case.region

@@ -1,4 +1,5 @@
-"""Collects what the history and the events say about a change, besides the fields that all events of a case have."""
+"""Event payloads: collects what the history and the events say about a change, besides the fields that all events of a
+case have."""
 
 from __future__ import annotations
 
@@ -61,9 +62,9 @@ def _called_off(situation: Situation) -> str:
 
 
 def _hands(situation: Situation) -> dict[str, Any]:
-    """Return who hands over papers or a result (`giver`), and who gets them (`taker`).
+    """Return who hands over paper documents or a result (`giver`), and who gets them (`taker`).
 
-    Papers go from the hall to the department, a result goes the other way.
+    Documents go from the hall to the department, a result goes the other way.
     """
     case = situation.case
     is_result = case.papers == RESULT_UNDER_WAY or (situation.name == "pass_on" and case.status == CLOSED)

@@ -1,4 +1,4 @@
-"""Decides whether an action is possible: for this person, this version, this status and this step."""
+"""Permissions: decides whether an action is possible: for this person, this version, this status and this step."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def parts_for(actor: Actor, case: Case, action: Action) -> list[str]:
 
 
 def require_version(case: Case, name: str, versions: Versions) -> None:
-    """Check the version that the actor has read. Raise `VersionNeeded` or `CaseChanged`."""
+    """Optimistic locking: check the version that the actor has read. Raise `VersionNeeded` or `CaseChanged`."""
     if versions is None:
         if ACTIONS[name].needs_version:
             raise VersionNeeded(name)
@@ -133,8 +133,8 @@ def _thing(missing: Missing) -> tuple[str | None, str | None, str | None]:
 def _is_at_its_counter(case: Case, actor: Actor, name: str) -> bool:
     """Return whether the clerk's hall may do this action.
 
-    A hall of another region only takes in the application and hands over papers and results. The region that decides
-    examines and accepts the case.
+    A hall of another region only takes in the application and hands over paper documents and results. The region that
+    decides examines and accepts the case.
     """
     if _is_only_filed_here(case, actor):
         return not ACTIONS[name].of_step and name != "claim"
@@ -202,7 +202,7 @@ def takers(case: Case, procedure: Procedure) -> list[str]:
 
 
 def _can_pass_on(case: Case, actor: Actor, procedure: Procedure) -> bool:
-    """Return whether papers can be passed on.
+    """Return whether paper documents can be passed on.
 
     Before the decision the filing hall sends them; after it the department sends the result.
     """

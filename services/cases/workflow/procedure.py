@@ -122,8 +122,8 @@ class Procedure:
     def in_progress(self) -> Step:
         """The first step of staff after the acceptance.
 
-        It is the step of accepted cases that have none of their own: those from another system, and those that an
-        earlier release left in the step of the acceptance. They are not sent back to their applicants.
+        It is the step of accepted cases that have none of their own: those imported from a legacy system, and those
+        that an earlier release left in the step of the acceptance. They are not sent back to their applicants.
         """
         step = self.after_acceptance
         for _ in self.steps:
@@ -136,7 +136,7 @@ class Procedure:
         """Return whether a case waits in this step until the applicant has done it.
 
         The application itself, an end and a correction are no such steps. A correction only leads back, to the
-        acceptance or to the step that asked for it, and `request_correction` takes its place.
+        acceptance or to the step that asked for it, and `request_correction` replaces it.
         """
         if step.role != _APPLICANT or not step.next:
             return False

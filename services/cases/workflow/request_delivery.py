@@ -1,4 +1,5 @@
-"""Whether a request to the applicant has reached them (`Case.reach`). A case does not lapse while it has not."""
+"""The delivery status of a request: whether a request to the applicant has reached them (`Case.reach`). A case does not
+lapse while it has not."""
 
 from __future__ import annotations
 
@@ -14,9 +15,9 @@ PENDING: Final = "pending"
 UNREACHED: Final = "unreached"
 """No message with the request has reached the applicant, so an officer has to call."""
 UNNAMED: Final = "unnamed"
-"""The case was taken over, and the former system did not say what is missing. An officer has to say it first."""
+"""The case was imported, and the legacy system did not say what is missing. An officer has to say it first."""
 INFORMED: Final = "informed"
-"""Staff have told the applicant on the phone or at the counter."""
+"""Staff have informed the applicant on the phone or at the counter."""
 ATTEMPTED: Final = "attempted"
 """Staff have tried to reach the applicant, and failed."""
 

@@ -1,4 +1,4 @@
-"""Determines the roles of an actor in a case."""
+"""Access control: determines the roles of an actor in a case."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from services.cases.workflow.states import ADVISER, CITIZEN, CLERK, COUNTER, END
 
 
 def is_program(actor: Actor) -> bool:
-    """Return whether the actor is a program that signs in as itself (RFC 6749, section 4.4).
+    """Return whether the actor is an API client that signs in as itself (client credentials, RFC 6749, section 4.4).
 
-    A program is never an applicant.
+    Such a client is never an applicant.
     """
     return actor.subject == actor.client
 
@@ -24,7 +24,8 @@ def official_of(system: str, staff_number: str, name: str) -> str:
     """Return the subject of an official in whose name a department's own system acts. No account and no client has a
     slash in its subject.
 
-    It depends on the name, too, because departments reuse staff numbers, and an act must keep the name of who did it.
+    It depends on the name, too, because departments reuse staff numbers, and an action must keep the name of who did
+    it.
     """
     return f"{system}/{staff_number}/{hashlib.sha256(name.encode()).hexdigest()[:12]}"
 
@@ -69,14 +70,14 @@ def applicant_of(actor: Actor) -> Actor:
 
 
 def require_partner(actor: Actor) -> None:
-    """Raise `NotPermitted` unless the actor is the program of a partner, which files for other people."""
+    """Raise `NotPermitted` unless the actor is the API client of a partner, which files for other people."""
     if not actor.is_partner:
         raise NotPermitted("submit_case")
 
 
 def filer_of(actor: Actor) -> Actor:
-    """Return the actor as the owner of drafts. A partner's program gets an account in the name of the partner, so that
-    it has drafts without being a person. Everybody else stays who they are.
+    """Return the actor as the owner of drafts. A partner's API client gets an account in the name of the partner, so
+    that it has drafts without being a person. Everybody else stays who they are.
 
     This is only for drafts and files. A partner is never an applicant.
     """
@@ -92,7 +93,7 @@ def is_filer(subject: str) -> bool:
 
 
 def is_partner(actor: Actor) -> bool:
-    """Return whether the actor is a partner's program, before or after `filer_of`."""
+    """Return whether the actor is a partner's API client, before or after `filer_of`."""
     return actor.is_partner or is_filer(actor.subject)
 
 
@@ -156,7 +157,7 @@ def party_of(department: str, account: str | None = None) -> str:
 
 
 def is_adviser(actor: Actor, case: Case) -> bool:
-    """Return whether this officer, or their department, is asked for an opinion on the case now. Programs are never
+    """Return whether this officer, or their department, is asked for an opinion on the case now. API clients are never
     asked, and neither is the applicant."""
     if case.advisers is None or case.status in ENDED or is_own(actor, case) or actor.program is not None:
         return False
@@ -199,7 +200,7 @@ def may_work_on(actor: Actor, case: Case) -> bool:
 
 
 def require_visible(actor: Actor, case: Case) -> None:
-    """Raise `NotFound` if the actor may not know of the case. A department's own system is told that it does not have
+    """Raise `NotFound` if the actor may not know of the case. A department's own system learns that it does not have
     the case, so that it stops working on it: raise `NotPermitted` for its officials."""
     if not parts_of(actor, case):
         raise refusal_to_stranger(actor, case, "see_case") if actor.program else NotFound("case", case.number)

@@ -58,7 +58,7 @@ AWAITS_APPLICANT: Final = f"(status IN ('{SUBMITTED}', '{ACCEPTED}') AND clock_f
 """The SQL condition for `Case.awaits_applicant`."""
 
 AWAITING: Final = (CORRECTION_REQUESTED, PROVISIONALLY_ACCEPTED)
-"""The statuses in which the applicant has a time limit. When it passes, the case lapses."""
+"""The statuses in which the applicant has a deadline. When it passes, the case lapses."""
 
 # The roles of an actor in a case. The first three and `PARTNER` also appear in the shared history.
 CITIZEN: Final = "citizen"
@@ -171,7 +171,7 @@ BEFORE_CORRECTION: Final = "the status before the correction request"
 SAME: Final = "the same status"
 
 _HANDED_AROUND: Final = {(status, name): SAME for status in OPEN for name in ("claim", "assign", "release")}
-# papers can still be on their way between two halls when the case ends
+# paper documents can still be in transit between two halls when the case ends
 _CARRIED: Final = {(status, name): SAME for status in STATUSES for name in ("receive_papers", "return_papers")}
 _PASSED_ON: Final = {(status, "pass_on"): SAME for status in (*OPEN, CLOSED)}
 _TAKEN_BACK: Final = {(status, "withdraw"): WITHDRAWN for status in OPEN}
@@ -222,7 +222,7 @@ RECEIVED: Final = "received"
 RETURNED: Final = "returned"
 RESULT_UNDER_WAY: Final = "result-under-way"
 RESULT_AT_HALL: Final = "result-at-hall"
-"""The places where the papers can be if a case was filed in another region than the one that decides it.
+"""Where the paper documents can be if a case was filed in another region than the one that decides it.
 
 After the decision, `RESULT_UNDER_WAY` and `RESULT_AT_HALL` say where the result is.
 """

@@ -1,4 +1,4 @@
-"""Checks the input of an action. Every fault names its place."""
+"""Validates the input of an action. Every error names its field by a JSON pointer."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def _missing_faults(situation: Situation) -> list[Fault]:
         if value and value not in known[kind]
     ]
     if any(each.reason == OTHER and not each.text for each in situation.details.missing) and not situation.note:
-        # the applicant is told that the page of the case says why
+        # the applicant is notified that the page of the case says why
         wrong.append(Fault(pointer="/note", rule="reason", value=True))
     return wrong + _until_faults(situation)
 
@@ -143,7 +143,7 @@ def _way_faults(situation: Situation) -> list[Fault]:
 
 
 def _paper_faults(situation: Situation) -> list[Fault]:
-    """Check the papers that are passed on.
+    """Check the paper documents that are passed on.
 
     Before the decision they must be named. After it, the result itself is passed on.
     """

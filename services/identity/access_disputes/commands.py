@@ -1,4 +1,4 @@
-"""Saves a citizen's report about an entry of the access log, and the auditor's answer."""
+"""Saves a citizen's dispute of a data access (a report about an entry of the access log), and the auditor's answer."""
 
 from __future__ import annotations
 

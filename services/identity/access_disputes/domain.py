@@ -1,5 +1,5 @@
-"""The rules for citizens' reports about the access log: which auditors may answer them, and how long the texts can
-be."""
+"""The rules for access disputes, citizens' reports about the access log: which auditors may answer them, and how long
+the texts can be."""
 
 from __future__ import annotations
 

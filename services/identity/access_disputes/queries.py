@@ -1,4 +1,5 @@
-"""Returns reports about the access log. Citizens see their own together with the log, and auditors see all."""
+"""Returns access disputes, the reports about the access log. Citizens see their own together with the log, and auditors
+see all."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The remote calls for citizens' reports about the access log, and for the pages that show these reports together with
-the log."""
+"""The RPC methods for access disputes ("look reports"), citizens' reports about the access log, and for the pages that
+show these reports together with the log."""
 
 from __future__ import annotations
 

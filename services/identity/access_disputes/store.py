@@ -1,4 +1,4 @@
-"""Loads and saves citizens' reports about the access log."""
+"""Loads and saves access disputes, citizens' reports about the access log."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def lock(session: Session, report: str) -> Any | None:
 
 def get(session: Session, report: str) -> Any | None:
     """Return a report with the entry of the access log that it is about, and the user name of the person who viewed the
-    data. A program has no user name."""
+    data. A client has no user name."""
     joined = _JOINED.outerjoin(accounts, accounts.c.subject == entries.c.viewer)
     found = select(reports, *_SHOWN, accounts.c.username.label("viewer_name")).select_from(joined)
     return session.execute(found.where(reports.c.id == report)).first()

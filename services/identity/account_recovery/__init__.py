@@ -1,5 +1,5 @@
-"""Gives people their account back.
+"""Account recovery and password reset.
 
 A person who has lost the password or a second factor proves who they are, and may have to wait. The owner of the
-account is told, and can answer "this was not me". This also undoes what somebody else has changed.
+account is notified, and can answer "this was not me". This also undoes what somebody else has changed.
 """

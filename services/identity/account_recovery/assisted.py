@@ -1,8 +1,8 @@
-"""Lets a clerk or an operator help a person to get their account back, without a wait. A clerk does this for a citizen
-whose card they have seen, and an operator for a member of staff.
+"""Assisted password reset: a clerk or an operator helps a person to get their account back, without a wait. A clerk
+does this for a citizen whose card they have seen, and an operator for a member of staff.
 
-The person gets a code with which they can set a new password within an hour. The owner of the account is told on every
-channel, and can stop this.
+The person gets a code with which they can set a new password within an hour. The owner of the account is notified on
+every channel, and can stop this.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ from services.identity.transaction import Call, Transaction
 
 def begin_at_counter(call: Call, id_number: str) -> dict[str, str]:
     """Begin to recover the account of a person at the counter. Return the `code` with which they set a new password,
-    and their `name`, with most characters hidden. The account's second factors will be removed.
+    and their masked `name`. The account's second factors will be removed.
 
     `id_number` is the number of any identity document. If a clerk has opened the person's account, they get their first
     password in this way, too.
@@ -49,7 +49,8 @@ def begin_at_counter(call: Call, id_number: str) -> dict[str, str]:
     document = require_document(id_number)
     with call.transaction() as tx:
         enumeration_limit.count_unknown(tx)
-        # check this limit before looking up the number. Otherwise this error would show that the number has an account
+        # check this rate limit before looking up the number. Otherwise this error would show that the number has an
+        # account
         handings = [tx.keys.limits.bucket(RECOVERY_COUNTER, tx.actor.subject)]
         limiter.require_tries(tx, handings)
         handed = _begin(tx, document)

@@ -48,7 +48,7 @@ def get_notice(call: Call, code: str) -> dict[str, Any]:
     - `is_by_card`: a clerk has already seen the card of the person who recovers the account, and the answer cannot stop
       this.
     - `wait_seconds`: how long the person then waits until they can set a new password, because the answer gives the
-      account a former address back. It is 0 if the answer changes no address.
+      account a previous address back. It is 0 if the answer changes no address.
     """
     notice = _require_refusable(require_notice(call, code))
     with call.transaction() as tx:
@@ -111,14 +111,14 @@ def _spared(tx: Transaction, subject: str) -> Collection[str]:
     """Return the kinds of recoveries (`way`) that the answer "this was not me" cannot stop. Usually there are none.
 
     But if somebody has already locked the account or stopped a recovery, the person who then goes to a counter must get
-    in. Otherwise a thief who reads the messages could keep them out for ever.
+    in. Otherwise a thief who reads the messages could keep them out forever.
     """
     return BY_STAFF if disputes.get_dispute(tx.session, subject, tx.now).is_open else ()
 
 
 def _refuse(tx: Transaction, notice: Any) -> dict[str, Any]:
-    """Undo the change that a security notice is about. Rows are locked in the order that the module `waiting` explains.
-    So two such answers for the same account are handled one after the other."""
+    """Undo the change that a security notice is about. Rows are locked in the order that the module `waiting_period`
+    explains. So two such answers for the same account are handled one after the other."""
     session, subject, now = tx.session, notice.subject, tx.now
     # decide only after this, because somebody may be setting a new password at this moment
     factor_store.lock_all_pending(session, subject)
@@ -161,8 +161,8 @@ def _end_given(tx: Transaction, subject: str, since: datetime) -> None:
 
 def _undo(session: Session, notice: Any) -> Any | None:
     """Remove what one change has added to the account, if it is still there. What the change has removed cannot come
-    back, because no copy was kept. Only a former address is restored. In that case, return the row of the address that
-    it replaces.
+    back, because no copy was kept. Only a previous address is restored. In that case, return the row of the address
+    that it replaces.
 
     This is called for later changes, too, because the same person may have made them. It is also called for second
     factors that were added earlier, as long as their notices are valid. Otherwise somebody who has used the account

@@ -1,4 +1,4 @@
-"""The rules for recovering an account: which proofs are enough, and how long the owner has to stop it
+"""The rules for account recovery (password reset): which proofs are enough, and how long the owner has to stop it
 (docs/develop/reasons/identity.md)."""
 
 from __future__ import annotations

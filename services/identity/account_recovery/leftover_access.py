@@ -1,9 +1,9 @@
-"""Finds the remains: addresses, second factors, permissions to act and other things that stay in an account after its
-recovery, although somebody else may have added them.
+"""Finds leftover access (`remains` in RPC results): addresses, second factors, permissions to act and other things that
+stay in an account after its recovery, although somebody else may have added them.
 
 With these things, a thief could still act for the owner, read their messages, or get into the account again. But most
 people have only forgotten their password, and need them: a daughter who files for her father, or their own passkey. So
-the owner says what is not theirs when they set the new password. Sessions, consents and the access of programs always
+the owner says what is not theirs when they set the new password. Sessions, consents and the access of clients always
 end (`sessions.commands`), because they can quickly be given again.
 """
 
@@ -115,7 +115,7 @@ def _list_places(tx: Transaction, subject: str) -> list[dict[str, Any]]:
 def end_remains(
     tx: Transaction, subject: str, remains: list[dict[str, Any]], ended: Collection[str], *, by_card: bool
 ) -> None:
-    """End those of `remains` whose ids the person has named. The caller has locked the account.
+    """End those of `leftovers` whose ids the person has named. The caller has locked the account.
 
     An address that is removed gets a notice, because it may have been the owner's. But not if a clerk has seen the
     card: the notice would let a thief lock the account again.
@@ -154,4 +154,4 @@ _ENDS: Mapping[str, Callable[[Transaction, str, str], object]] = {
     UPSTREAM: lambda tx, subject, upstream: upstream_store.remove_links(tx.session, subject, upstream),
     LETTERS: lambda tx, subject, _: postal_store.remove(tx.session, subject),
 }
-"""For each kind of thing, the function that ends it. Addresses are not here, because their owners are told."""
+"""For each kind of thing, the function that ends it. Addresses are not here, because their owners are notified."""

@@ -1,7 +1,7 @@
-"""Lets a person prove that an account is theirs without its password, to recover it.
+"""The first step of a password reset: a person proves that an account is theirs without its password.
 
-Until they have entered the first right code, all answers are the same and take the same work. So nobody learns whether
-there is such an account, whether it can be recovered, or whether a code was sent.
+To prevent account enumeration, all responses are the same and take the same work until they have entered the first
+right code. So nobody learns whether there is such an account, whether it can be recovered, or whether a code was sent.
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ def begin(tx: Transaction, said: str, way: str, locale: str, device: str | None)
     """
     _require_possible(said, way, locale)
     person = store.find_person(tx.session, tx.keys.vault, said)
-    # do not limit browsers that the owner has used before, because strangers may have used up the tries
+    # do not rate-limit browsers that the owner has used before, because strangers may have used up the attempts
     devices = tx.keys.seal(KNOWN_DEVICES)
     is_known = find_device(devices, device, person.username if person else "", tx.now) is not None
     if not is_known:
@@ -119,10 +119,10 @@ def show(tx: Transaction, secret: str) -> dict[str, Any]:
     who has seen the identity card can help.
 
     They can prove `codes`, which are the kinds of codes that they may have. They can also prove the account's `other`
-    address, which is shown with most characters hidden. `other_sent` says whether a code was sent there.
+    address, which is masked. `other_sent` says whether a code was sent there.
 
     If they need not wait, `remains` lists what they are asked about when they set the new password (see the module
-    `remains`). Raise `NotFound` before the first right code.
+    `leftover_access`). Raise `NotFound` before the first right code.
     """
     attempt = _require(tx, secret)
     if not attempt.proofs:
@@ -243,8 +243,7 @@ def wait(tx: Transaction, secret: str) -> dict[str, Any]:
 
     If the person need not wait, `ready_at` is None, and they can set the password at once. Raise `NotFound`.
     """
-    # lock the account's recoveries before the attempt. Stopping them uses the same order, so the two cannot block each
-    # other
+    # lock the account's recoveries before the attempt. Stopping them uses the same order, so the two cannot deadlock
     waiting_period.lock(tx.session, store.find_subject(tx.session, hash_secret(secret)) or "")
     attempt = _require(tx, secret)
     if attempt.subject is None:

@@ -1,5 +1,5 @@
-"""Finishes the recovery of an account. The person sets a new password, and everybody who was signed in to the account
-is signed out."""
+"""Password reset, the last step of an account recovery. The person sets a new password, and everybody who was signed in
+to the account is signed out."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ class _Ready:
     deletes it, so that it works only once.
 
     `proofs` are what the person has proved to recover the account, as in an attempt. `locale` is the language in which
-    the recovery began. It becomes the language of the account. `ended` are the ids of the `remains` that the person
-    does not recognise as theirs.
+    the recovery began. It becomes the language of the account. `ended` are the ids of the leftovers (`leftover_access`)
+    that the person does not recognise as theirs.
     """
 
     subject: str
@@ -51,8 +51,8 @@ class _Ready:
 
 
 def open_link(call: Call, code: str) -> dict[str, Any]:
-    """Return what the person is asked about when they set the new password: `remains` (see the module `remains`). Raise
-    `NotFound` if the code from a recovery link is unknown, expired or was used."""
+    """Return what the person is asked about when they set the new password: `remains` (see the module
+    `leftover_access`). Raise `NotFound` if the code from a recovery link is unknown, expired or was used."""
     ready = _by_link(call, code)
     with call.transaction() as tx:
         return {"remains": _list_remains(tx, ready)}
@@ -71,8 +71,8 @@ def finish_link(call: Call, code: str, password: str, device: str | None, ended:
     knows this browser.
 
     `ended` are the ids of things in the account that the person does not recognise as theirs (see the module
-    `remains`). In a known browser, the owner can sign in even if strangers have used up the tries. Raise `NotFound`, or
-    `InvalidInput` if the password is bad. The link still works after that.
+    `leftover_access`). In a known browser, the owner can sign in even if strangers have exhausted the rate limit. Raise
+    `NotFound`, or `InvalidInput` if the password is bad. The link still works after that.
     """
     return _finish(call, replace(_by_link(call, code), ended=ended), password, device)
 
@@ -154,7 +154,7 @@ def _set_password(tx: Transaction, ready: _Ready, password_hash: str) -> None:
     identity_store.lock_account(session, subject)
     # a sign-in with the old password may have begun until now
     factor_store.remove_all_pending(session, subject)
-    # ask again, because an operator may have given the account a role in the meantime
+    # check again, because an operator may have given the account a role in the meantime
     _require_open(tx, ready)
     remains = _list_remains(tx, ready) if ready.ended else []
     end_remains(tx, subject, remains, ready.ended, by_card=ready.way in BY_STAFF)

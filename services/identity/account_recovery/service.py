@@ -1,4 +1,5 @@
-"""The remote calls to recover an account, and for the owner's answer "this was not me" to a security notice."""
+"""The RPC methods for account recovery (password reset), and for the owner's answer "this was not me" to a security
+notice."""
 
 from __future__ import annotations
 

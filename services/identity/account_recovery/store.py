@@ -46,8 +46,8 @@ class Recovery:
 
 
 def find_person(session: Session, vault: Vault, said: str) -> Person | None:
-    """Return the person whose account the text `said` means, if they can recover it with a code. Otherwise return None.
-    The statement in the database is always the same, so that it takes the same time.
+    """Return the person whose account the text `entered` means, if they can recover it with a code. Otherwise return
+    None. The statement in the database is always the same, so that it takes the same time.
 
     Staff cannot recover their account in this way. Nor can an account without a password, which only a guardian uses,
     or a closed one. If the text is a number or address that somebody has confirmed, it means that person, even if

@@ -1,4 +1,4 @@
-"""The tables for recovering accounts."""
+"""The tables for account recovery (password reset)."""
 
 from __future__ import annotations
 

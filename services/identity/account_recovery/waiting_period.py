@@ -1,8 +1,8 @@
-"""Keeps recoveries of accounts while the person waits, and sends them the link for a new password after that. A
-recovery ends when it is finished, when the owner stops it, or when the owner signs in or changes the password.
+"""The waiting period of an account recovery, after which the person is sent the password reset link. A recovery ends
+when it is finished, when the owner stops it, or when the owner signs in or changes the password.
 
-Rows are always locked in this order, so that no two transactions wait for each other: pending sign-ins, all recoveries
-of the account (`lock`), attempts, timers, links, single recoveries, the account, sessions.
+Rows are always locked in this order, to avoid deadlocks: pending sign-ins, all recoveries of the account (`lock`),
+attempts, timers, links, single recoveries, the account, sessions.
 """
 
 from __future__ import annotations

@@ -26,7 +26,7 @@ class DemoDataInProduction(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """An account, as other services and programs know it. Citizens have no roles.
+    """An account, as other services and clients know it. Citizens have no roles.
 
     `subject` is the account's permanent id. It is random and never the user name. An officer decides the cases of their
     `department`, and a clerk works at their `hall` (`accounts.roles`). `assurance` says how well the person's identity

@@ -1,4 +1,4 @@
-"""Lists the access log for auditors at the command line, with filters, in the order of time."""
+"""Lists the audit log for auditors at the command line, with filters, in chronological order."""
 
 from __future__ import annotations
 

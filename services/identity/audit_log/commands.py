@@ -1,4 +1,4 @@
-"""Adds entries to the access log, in the same transaction that reads the data."""
+"""Writes entries to the audit log, with deduplication, in the same transaction that reads the data."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ONE_LOOK = timedelta(minutes=10)
 """If the same person views the same data again within this time, the access log gets no second entry."""
 
 A_DAY = timedelta(days=1)
-"""If a program reads the same data again within this time, the access log gets no second entry. Programs read data
+"""If an API client reads the same data again within this time, the access log gets no second entry. Clients read data
 every few minutes. With an entry for each time, citizens would not find those about people."""
 
 
@@ -36,7 +36,7 @@ def note_look(tx: Transaction, look: Look) -> None:
 
 
 def note_looks(tx: Transaction, looks: Sequence[Look], window: timedelta = ONE_LOOK) -> None:
-    """Add an entry to the access log for each of these views of data. If the log got the same entry within the time
+    """Add an entry to the access log for each of these data accesses. If the log got the same entry within the time
     `window`, it gets no second one."""
     by_key = {remembered_as(look): look for look in looks}
     claimed = deduplication.claim(tx.session, by_key, window, tx.now)
@@ -44,14 +44,14 @@ def note_looks(tx: Transaction, looks: Sequence[Look], window: timedelta = ONE_L
 
 
 def note_act(tx: Transaction, look: Look) -> None:
-    """Add an entry to the access log, even if it has the same entry already. This is for acts that all count, for
+    """Add an entry to the access log, even if it has the same entry already. This is for actions that all count, for
     example getting a token to act for the citizen."""
     store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, look)])
 
 
 def take_over_look(session: Session, envelope: Envelope) -> None:
-    """Add an entry to the access log because another service has reported by an event that somebody viewed data. If the
-    event is delivered twice, there is still only one entry."""
+    """Add an entry to the access log because another service has reported by an event that somebody viewed data.
+    Idempotent: if the event is delivered twice, there is still only one entry."""
     viewed = envelope.data
     assert isinstance(viewed, DataViewed)  # noqa: S101 - on_event hands out by type
     look = Look(

@@ -1,5 +1,5 @@
-"""What an entry of the access log contains, and how its hash is calculated. This module needs no clock and no
-database."""
+"""What an entry of the audit log contains, and how its link in the hash chain is calculated. This module needs no clock
+and no database."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ class Look:
     """The content of an entry in the access log: `viewer` has viewed or changed the data of the person with the account
     `account`.
 
-    `viewer` is the subject (the permanent id) of an account, or the id of a program. `what`, `purpose` and `role` are
+    `viewer` is the subject (the permanent id) of an account, or the id of a client. `what`, `purpose` and `role` are
     codes from `contracts.access`. `number` is the number of the case, if a case was viewed. `department` is the
     viewer's department, and `hall` the hall at whose counter the viewer was. If data was changed, `detail` describes
     the change in codes.
@@ -75,8 +75,8 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """The position of an entry in the access log, and a hash of this entry and all entries before it. Positions begin
-    with 1. The link with position 0 stands before the first entry."""
+    """A link of the hash chain: the position of an entry in the access log, and a hash of this entry and all entries
+    before it. Positions begin with 1. The link with position 0 stands before the first entry."""
 
     position: int
     hash: bytes
@@ -135,8 +135,8 @@ class Cut:
 
 
 def kept_since(now: datetime, years: int) -> datetime:
-    """Return the time from which the access log keeps its entries. Older ones are removed. It is always the beginning
-    of a month, so entries are removed month by month."""
+    """Return the retention cutoff of the access log. Older entries are pruned. It is always the beginning of a month,
+    so entries are removed month by month."""
     return now.astimezone(UTC).replace(year=now.year - years, day=1, hour=0, minute=0, second=0, microsecond=0)
 
 

@@ -1,8 +1,8 @@
-"""Gives new entries of the access log their position and hash, which is called sealing, and checks the hashes of the
-whole log. Only one process at a time seals entries.
+"""The hash chain of the audit log: gives new entries their position and hash, and verifies the whole chain. Only one
+process at a time chains entries. Metrics and log messages call this "sealing".
 
-The last position and hash are also saved encrypted. So somebody who can write to the database but does not have the key
-cannot make a shorter or changed log that passes the check.
+The head of the chain, its last position and hash, is also saved encrypted. So somebody who can write to the database
+but does not have the key cannot make a truncated or changed log that passes verification.
 """
 
 from __future__ import annotations
@@ -94,10 +94,10 @@ def _opened(seal: Seal, sealed: bytes | None, last: int) -> Link:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """The result of a check of the access log's hashes. `fault` says where the first error is, or is None. `end` is the
-    last position and hash before the error.
+    """The result of a check of the access log's hashes. `problem` says where the first error is, or is None. `end` is
+    the last position and hash before the error.
 
-    `unsealed` is how many new entries have no hash yet. `cut` is the last removal of old entries, if there was one.
+    `unchained` is how many new entries have no hash yet. `cut` is the last removal of old entries, if there was one.
     """
 
     end: Link
@@ -107,12 +107,12 @@ class Report:
 
 
 def verify(database: Database, seal: Seal, known: Link | None = None) -> Report:
-    """Check the hashes of the whole access log, in several transactions. Entries may be added and old ones removed
+    """Verify the hash chain of the whole access log, in several transactions. Entries may be added and old ones removed
     during the check.
 
     `known` is the `end` of an earlier report, and the log must still contain it. Without `known`, the check cannot
-    notice that somebody has set back the whole log, together with the encrypted record of its end, to an earlier state.
-    If the entry of `known` is so old that it was removed, it is not checked.
+    notice that somebody has rolled back the whole log, together with the encrypted record of its end, to an earlier
+    state. If the entry of `known` is so old that it was removed, it is not checked.
     """
     link, cut, fault, is_last, unsealed = FIRST, None, None, False, 0
     while not is_last:

@@ -1,7 +1,7 @@
-"""Checks once a day whether somebody has changed the access log, and shows auditors the result.
+"""Daily integrity check of the audit log's hash chain. Auditors see the result.
 
-This does not replace `onehall audit verify --known`. If somebody sets the whole log back to an earlier state, only a
-hash that is kept outside the database can show it.
+This does not replace `onehall audit verify --known`. If somebody rolls the whole log back to an earlier state, only a
+hash that is stored outside the database can show it.
 """
 
 from __future__ import annotations
@@ -24,8 +24,7 @@ log = logging.getLogger(__name__)
 
 EACH = timedelta(hours=23)
 A_WALK = timedelta(minutes=50)
-"""How much time one replica of the service has to check the access log. After that, another replica may begin the check
-again."""
+"""The lease of the replica that checks the access log. After that, another replica may begin the check again."""
 
 
 def check_daily(database: Database, seal: Seal, now: datetime) -> Report | None:
@@ -58,7 +57,7 @@ def note_check(session: Session, report: Report, now: datetime) -> None:
 
 def get_chain(session: Session, seal: Seal) -> dict[str, Any]:
     """Return what auditors see about the access log: how many entries it has, the newest hash, and the result of the
-    last check. If new entries can no longer be added to the chain of hashes, `end` is None and `fault` says why."""
+    last check. If new entries can no longer be added to the hash chain, `end` is None and `fault` says why."""
     fault: str | None = None
     end = None
     try:

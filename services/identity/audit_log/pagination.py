@@ -1,5 +1,5 @@
-"""Divides long lists into pages: how many entries a page has, and the cursor with which the next page begins. The lists
-are sorted by time and id."""
+"""Cursor pagination: the page size, and the cursor with which the next page begins. The lists are sorted by time and
+id."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Records which old entries were removed from the access log. Each removal is called a cut.
+"""Tamper-evident records of pruning: which old entries were removed from the audit log. Each removal is called a cut.
 
 The record of a cut is encrypted, and its hash also covers the cuts before it. So somebody who can write to the database
 but does not have the key cannot remove entries and make it look like a regular cut.
@@ -18,8 +18,8 @@ class CutNotSealed(Exception):
 
 
 def place_of(number: int) -> bytes:
-    """Return a text that is encrypted together with the record of one removal of old entries (a cut). If somebody uses
-    the record for another removal, it cannot be decrypted there."""
+    """Return the associated data (AAD) with which the record of a cut is encrypted. If somebody copies the record to
+    another cut, it cannot be decrypted there."""
     return f"cut {number}".encode()
 
 

@@ -1,4 +1,4 @@
-"""Lists entries of the access log for citizens and for auditors."""
+"""Lists entries of the audit log (the access log) for citizens and for auditors."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from services.identity.transaction import Transaction
 _AUDITOR = "auditor"
 
 _OF_A_LOOK: Final = ("viewer", "role", "client", "channel", "hall", "number", "purpose")
-"""The columns that are equal in two entries of the access log that belong to the same viewing."""
+"""The columns that are equal in two entries of the access log that belong to the same data access."""
 
 
 def list_entries(
@@ -50,8 +50,8 @@ def list_entries(
 
 
 def _same_looks(rows: Sequence[Any]) -> dict[str, str]:
-    """Map the ids of entries to a newer entry that belongs to the same viewing, for example if somebody has opened an
-    application, and its documents right after that. The log itself keeps each entry."""
+    """Map the ids of entries to a newer entry that belongs to the same data access, for example if somebody has opened
+    an application, and its documents right after that. The log itself keeps each entry."""
     newest: dict[tuple[Any, ...], Any] = {}
     found = {}
     for row in rows:
@@ -77,8 +77,8 @@ def _require_reader(actor: Actor, subject: str | None) -> str:
 
 
 def require_self(actor: Actor, what: str) -> str:
-    """Return the caller's account. Raise `NotPermitted` if the caller is a program, or a person who acts for somebody
-    else."""
+    """Return the caller's account. Raise `NotPermitted` if the caller is a machine client, or a person who acts for
+    somebody else."""
     is_person = bool(actor.subject) and actor.subject != actor.client
     if not is_person or actor.act is not None:
         raise NotPermitted(what)

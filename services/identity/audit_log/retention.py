@@ -1,7 +1,8 @@
-"""Removes entries from the access log when they are old enough. The hashes of the other entries can still be checked.
+"""Retention of the audit log: prunes entries when they are old enough. The hash chain of the other entries can still be
+verified.
 
-Entries are removed in groups, each in its own transaction: the group's hashes are checked, its last hash is saved
-encrypted, and then its entries are deleted. A group that somebody has changed is never removed, because it is the only
+Entries are removed in segments, each in its own transaction: the segment's hashes are verified, its last hash is saved
+encrypted, and then its entries are deleted. A segment that was tampered with is never removed, because it is the only
 proof of the change.
 """
 

@@ -1,5 +1,5 @@
-"""The remote calls, events and timers of the access log. Auditors read lists, other services report who viewed data,
-and timers add, check and remove entries."""
+"""The RPC methods, event handlers and timers of the audit log. Auditors read lists, other services report who viewed
+data, and timers chain, verify and prune entries."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ class AccessLogEntrypoints(IdentityBase):
 
     @timer(interval=5)
     def seal_access_log(self) -> None:
-        """Give new entries of the access log their position and hash. The timer runs in every replica of the service,
-        but only one does the work at a time."""
+        """Add new entries of the access log to the hash chain. The timer runs in every replica of the service, but only
+        one does the work at a time."""
         access_log_sealing.seal_new_entries(self.database, self._keys().seal(access_log_sealing.PURPOSE))
 
     @timer(interval=3600, ends_things=True)

@@ -1,4 +1,4 @@
-"""Loads and adds entries of the access log."""
+"""Loads and appends entries of the audit log."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def append(session: Session, new: Sequence[Entry]) -> None:
 def list_of(
     session: Session, account: str, number: str | None, before: tuple[datetime, str] | None, limit: int
 ) -> list[Row[Any]]:
-    """Return the entries of the access log about this account, the newest first. Each has the name of the program that
+    """Return the entries of the access log about this account, the newest first. Each has the name of the client that
     was used. If a person acted for the owner with their permission, the entry has this person's name, too."""
     client, person = identity_tables.clients, identity_tables.accounts
     joined = entries.outerjoin(client, client.c.id == entries.c.client)
@@ -65,7 +65,7 @@ def list_of(
 
 
 def list_accounts_of(session: Session, account: str) -> list[str]:
-    """Return this account, and earlier accounts of the same person that were joined to it. Entries in the access log
+    """Return this account, and earlier accounts of the same person that were merged into it. Entries in the access log
     about those still have the earlier accounts' ids."""
     person = identity_tables.accounts.c
     return [account, *session.execute(select(person.subject).where(person.joined_to == account)).scalars()]
@@ -114,7 +114,7 @@ def load_sealed(session: Session, after: int, limit: int) -> list[tuple[Link, En
 
 def load_head(session: Session) -> tuple[bytes | None, int]:
     """Return the encrypted record of the access log's last hash, and the last position that any entry has or had. Both
-    are read in one statement, so that they fit together."""
+    are read in one statement, so that they are consistent."""
     sealed = select(head.c.sealed).scalar_subquery()
     kept = select(func.max(entries.c.position)).scalar_subquery()
     last = func.greatest(kept, select(func.max(cuts.c.last)).scalar_subquery())

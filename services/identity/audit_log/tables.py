@@ -1,6 +1,7 @@
-"""The tables of the access log, and of citizens' reports that somebody viewed their data without a reason.
+"""The tables of the audit log (`access_log`), and of citizens' disputes of a data access (`look_reports`).
 
-The database refuses to change or delete entries of the log. A migration has set up triggers for this.
+The log is append-only: triggers, which a migration has set up, refuse to change or delete its entries. Columns named
+`sealed` are encrypted; "unsealed" entries are not in the hash chain yet.
 """
 
 from __future__ import annotations
@@ -57,7 +58,7 @@ cuts = Table(
     Column("sealed", LargeBinary, nullable=False),
 )
 
-# the results of the checks of the log's hashes
+# the results of the integrity checks of the hash chain. `fault` describes the first error
 checks = Table(
     "access_log_checks",
     metadata,

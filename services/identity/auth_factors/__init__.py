@@ -1,2 +1,2 @@
-"""The factors with which a person signs in: the password, and second factors such as an authenticator app. The owner of
-an account can change them here."""
+"""Authentication factors: the password, and second factors (2FA) such as an authenticator app. The owner of an account
+can change them here."""

@@ -1,5 +1,5 @@
-"""Checks codes of six digits. Somebody could guess them, so all wrong codes for an account are counted together,
-whatever they are for."""
+"""Verifies six-digit codes (OTP, TOTP) under a rate limit. Somebody could guess them, so all wrong codes for an account
+are counted together, whatever they are for."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from services.identity.transaction import Transaction
 
 
 def is_right(tx: Transaction, subject: str, check: Callable[[], bool], rule: Rule = SECOND_FACTOR) -> bool:
-    """Call `check` and return its result, which says whether the person's answer is right. If the account has no tries
-    left, return False without calling it.
+    """Call `check` and return its result, which says whether the person's answer is right. If the account has no
+    attempts left, return False without calling it.
 
-    A try is taken before the check, so that guesses at the same time are counted one after the other. A right answer
-    gives the try back. The caller must also commit after a wrong answer, so that it counts.
+    An attempt is counted before the check, so that guesses at the same time are counted one after the other. A right
+    answer refunds the attempt. The caller must also commit after a wrong answer, so that it counts.
     """
     tries = [tx.keys.limits.bucket(rule, subject)]
     refused = store.take(tx.session, tries, tx.now)

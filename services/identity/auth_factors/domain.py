@@ -1,5 +1,5 @@
-"""The rules for the factors of a sign-in: which of them count as two, how long a sign-in may take, and how many wrong
-answers it allows."""
+"""The rules for two-factor authentication (2FA): which factors count as two, how long a sign-in may take, and how many
+wrong answers it allows."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ HARDWARE_KEY, SOFTWARE_KEY, USER_PRESENT = "hwk", "swk", "user"
 TOTP, PASSKEY, SMS_CODE, MAIL_CODE, RECOVERY = "totp", "passkey", "sms", "mail", "recovery"
 KNOWN = "known"
 """The next step after a person signed in with a code instead of the password. It is a question that only the owner of
-the phone can answer (see the module `knowledge`)."""
+the phone can answer (see the module `id_number_challenge`)."""
 ADDRESSED = (SMS_CODE, MAIL_CODE)
 """Second factors whose codes have only six digits. Somebody could guess them, so wrong answers are counted for the
-account (`limits`), and not only for one sign-in."""
+account (`rate_limits`), and not only for one sign-in."""
 
 SEALED_FOR = "factors"
 """The purpose for which the secrets of authenticator apps are encrypted. Each purpose has its own key."""

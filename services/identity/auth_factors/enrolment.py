@@ -1,5 +1,5 @@
-"""Adds and removes second factors. The owner of the account can do this, and also a person who cannot sign in before
-they have a second factor."""
+"""2FA enrolment: adds and removes second factors. The owner of the account can do this, and also a person who cannot
+sign in before they have a second factor."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def begin_totp(tx: Transaction, secret: str) -> dict[str, str]:
 
 
 def offer_totp(tx: Transaction, subject: str) -> dict[str, str]:
-    """Return a new secret for an authenticator app, also as an address and a QR code.
+    """Return a new secret for an authenticator app, also as a provisioning URI and a QR code.
 
     `sealed` is the same secret, encrypted. The browser sends it back together with the first code. So nothing is stored
     for an app that the person never sets up.

@@ -1,5 +1,5 @@
-"""Asks how the number of the person's identity document ends. The person themselves can answer this, but not somebody
-who has found their phone or got its number later."""
+"""Knowledge-based authentication: asks how the number of the person's identity document ends. The person themselves can
+answer this, but not somebody who has found their phone or got its number later."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ def can_be_asked(session: Session, vault: Vault, subject: str) -> bool:
 
 
 def is_known(session: Session, vault: Vault, subject: str, said: str) -> bool:
-    """Return whether the number of one of the person's identity documents ends with `said`. More characters than needed
-    are accepted, too, because some people type the whole number."""
+    """Return whether the number of one of the person's identity documents ends with `entered`. More characters than
+    needed are accepted, too, because some people type the whole number."""
     end = as_typed(said)
     return len(end) >= LENGTH and any(
         number.endswith(end) for number in persons.open_documents(session, vault, subject)

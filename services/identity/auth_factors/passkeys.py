@@ -1,5 +1,5 @@
-"""Adds passkeys to accounts (Web Authentication Level 3). A passkey only works at the address of this platform, so
-nobody can get it with a false page.
+"""Passkey registration (WebAuthn Level 3). A passkey only works at the origin of this platform, so it cannot be
+phished.
 
 The person must always unlock the passkey with a PIN, a finger or a face, so it counts as two factors.
 """
@@ -49,15 +49,15 @@ _TRANSPORTS = {transport.value for transport in AuthenticatorTransport}
 
 @dataclass(frozen=True, slots=True)
 class RelyingParty:
-    """The host and the web address for which passkeys are made (the relying party of WebAuthn, section 4). They work
-    nowhere else."""
+    """The host and the origin for which passkeys are made (the relying party of WebAuthn, section 4). They work nowhere
+    else."""
 
     id: str
     origin: str
 
 
 def relying_party(base_url: str) -> RelyingParty | None:
-    """Return the host and the address for which passkeys are made. Return None if the host is an IP address, because
+    """Return the host and the origin for which passkeys are made. Return None if the host is an IP address, because
     passkeys need a domain name (WebAuthn, section 5.1.3)."""
     host = urlsplit(base_url).hostname or ""
     try:

@@ -1,5 +1,5 @@
-"""Checks who may change the password and the second factors of an account. This is only its owner, in the browser in
-which they have just signed in.
+"""Requires recent authentication (step-up) to change the password and the second factors of an account. Only its owner
+may do so, in the browser in which they have just signed in.
 
 An access token is not enough, because the owner may have given it to an app, or somebody may have stolen it from one.
 """

@@ -1,4 +1,4 @@
-"""The remote calls with which a person changes their second factors."""
+"""The RPC methods with which a person changes their second factors (2FA)."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Knows whether the owner of an account can sign in to it now, without recovering it: with a password, a passkey, or an
-upstream that is open."""
+"""Sign-in methods: whether the owner of an account can sign in to it now, without recovering it: with a password, a
+passkey, or an upstream that is open."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Loads and saves second factors, and sign-ins that still need one."""
+"""Loads and saves second factors (2FA), and sign-ins that still need one."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def get_factors(session: Session, subject: str) -> Factors:
 
 
 def is_open_to_codes(session: Session, subject: str, nobody: str) -> bool:
-    """Return whether this is the open account of a citizen who has a password or an external login. `nobody` is the
+    """Return whether this is the open account of a citizen who has a password or an external login. `dummy_hash` is the
     password hash of accounts that have no password."""
     account = accounts.c
     has_way_in = or_(account.password_hash != nobody, exists().where(upstream_links.c.subject == account.subject))
@@ -54,8 +54,8 @@ def is_open_to_codes(session: Session, subject: str, nobody: str) -> bool:
 
 
 def count_only_way_in(session: Session, upstream: str, nobody: str) -> int:
-    """Return how many people can sign in with this upstream and in no other way. `nobody` is the value that accounts
-    without a password have as their password hash."""
+    """Return how many people can sign in with this upstream and in no other way. `dummy_hash` is the value that
+    accounts without a password have as their password hash."""
     link, other = upstream_links.c, upstream_links.alias().c
     subject = accounts.c.subject
     has_passkey = exists().where(passkeys.c.subject == subject)
@@ -221,7 +221,7 @@ def add_ceremony(session: Session, row: dict[str, Any]) -> None:
 
 def take_ceremony(session: Session, secret_hash: str, purpose: str, now: datetime) -> Any | None:
     """Return the registration or sign-in with a passkey that the browser has begun, and delete it. So it works only
-    once, even if the browser's answer is refused. Return None if it is unknown or has expired."""
+    once, even if the browser's response is rejected. Return None if it is unknown or has expired."""
     row = ceremonies.c
     taken = delete(ceremonies).where(row.secret_hash == secret_hash, row.purpose == purpose)
     found = session.execute(taken.returning(row.subject, row.challenge, row.expires_at)).first()

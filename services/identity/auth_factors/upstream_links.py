@@ -1,5 +1,5 @@
-"""Links accounts with people's ids at an upstream (an external login). The owner of an account is told of each new
-link, because whoever has that login can get in."""
+"""Account linking: links accounts with people's ids at an upstream (an external login). The owner of an account is
+notified of each new link, because whoever has that login can get in."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.identity.transaction import Transaction
 from services.identity.upstreams import login_buttons, store
 
 KIND = "upstream"
-"""The word for such a link among the ways to sign in that a person can remove."""
+"""The kind of such a link among the sign-in methods that a person can remove."""
 
 
 def link(tx: Transaction, subject: str, upstream: str, their_subject: str) -> None:

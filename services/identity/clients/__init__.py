@@ -1,1 +1,1 @@
-"""Clients: the programs that may get tokens from the platform, and the rules for registering them."""
+"""OAuth clients: the applications that may get tokens from the platform, and the rules for registering them."""

@@ -1,4 +1,4 @@
-"""The class `Client`, and the rules that say which grants, scopes, keys and lifetimes a client can have together."""
+"""The OAuth `Client`, and the rules that say which grants, scopes, keys and lifetimes a client can have together."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from contracts.filters import is_part
 from services.identity.clients.redirect_uris import is_logout_uri, is_loopback, is_registrable_uri, without_port
 
 PROGRAM_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect")
-"""Scopes that give access to the data of everybody. Only programs that sign in as themselves can have them, because no
-person can give this permission."""
+"""Scopes that give access to the data of everybody. Only machine clients (client credentials grant) can have them,
+because no person can give this permission."""
 
 SCOPES = ("openid", "profile", "email", "offline_access", "cases", *PROGRAM_SCOPES)
 AUTHORIZATION_CODE = "authorization_code"
@@ -59,7 +59,7 @@ _ONE_WORD = "one word of letters, digits, - and _, 64 at most"
 def may_know_work(client_id: str, channel: str) -> bool:
     """Return whether staff can work with this client. Its tokens then contain their roles.
 
-    Nobody works at a kiosk, because anybody can use it, nor with a program that has registered itself, because no
+    Nobody works at a kiosk, because anybody can use it, nor with a client that has registered itself, because no
     operator knows whose it is.
     """
     return channel != KIOSK and not has_registered_itself(client_id)
@@ -67,13 +67,13 @@ def may_know_work(client_id: str, channel: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Client:
-    """A program that may get tokens. A client that has neither a secret nor keys is public (RFC 6749, section 2.1).
+    """An application that may get tokens. A client that has neither a secret nor keys is public (RFC 6749, section
+    2.1).
 
-    It works for a department, for an organisation outside government, or for neither. If the department's program
-    serves only the region of one hall, `hall` is this hall. `jwks` are the public keys that
-    check its signatures (RFC 7523). `access_token_seconds` and `refresh_token_seconds` are the lifetimes of its tokens,
-    if they differ from the usual ones. `registration_hash` is the hash of the token with which the client may change
-    its own registration (RFC 7592).
+    It works for a department, for an organisation outside government, or for neither. If the department's client serves
+    only the region of one hall, `hall` is this hall. `jwks` are the public keys that check its signatures (RFC 7523).
+    `access_token_seconds` and `refresh_token_seconds` are the lifetimes of its tokens, if they differ from the usual
+    ones. `registration_hash` is the hash of the token with which the client may change its own registration (RFC 7592).
 
     A client may get its own id for each person, a pairwise subject. Clients with the same `sector` get the same one
     (OpenID Connect Core, section 8.1).
@@ -132,14 +132,14 @@ class Client:
         return self.ends_at is not None and now >= self.ends_at
 
     def is_live(self, now: datetime) -> bool:
-        """Return whether the client can get tokens now. If not, it is answered as if it did not exist."""
+        """Return whether the client can get tokens now. If not, it is treated as if it did not exist."""
         return not self.is_disabled and not self.has_ended(now)
 
     def accepts_redirect_uri(self, uri: str) -> bool:
-        """Return whether the client has registered this address for the return from a sign-in.
+        """Return whether the client has registered this redirect URI.
 
-        The addresses must be the same, character by character (RFC 9700, section 2.1). Only for an app's address on the
-        person's own machine, the port may differ.
+        The URIs must be the same, character by character (RFC 9700, section 2.1). Only for an app's loopback URI, the
+        port may differ.
         """
         if uri in self.redirect_uris:
             return True
@@ -163,11 +163,11 @@ def require_valid_client(client: Client) -> None:
         faults.append(Fault(pointer="/redirect_uris", rule="minItems", value=1))
     if set(client.grants) & set(PERSONAL_GRANTS):
         faults += [Fault(pointer="/scopes", rule="not", value=s) for s in client.scopes if s in PROGRAM_SCOPES]
-    # a public client must not sign in as itself (RFC 6749, section 4.4)
+    # a public client must not use the client credentials grant (RFC 6749, section 4.4)
     if CLIENT_CREDENTIALS in client.grants and client.is_public:
         faults.append(Fault(pointer="/grants", rule="not", value=CLIENT_CREDENTIALS))
-    # a client with which staff act for citizens must not be public, because it must prove which program it is. It must
-    # not use pairwise subjects either, because the token for acting names people by their public one
+    # a client with which staff act for citizens must not be public, because it must prove which client it is. It must
+    # not use pairwise subjects either, because the delegation token names people by their public one
     if TOKEN_EXCHANGE in client.grants and (client.is_public or client.subject_type == PAIRWISE):
         faults.append(Fault(pointer="/grants", rule="not", value=TOKEN_EXCHANGE))
     faults += _owner_faults(client) + _token_faults(client)
@@ -208,7 +208,7 @@ def _owner_faults(client: Client) -> list[Fault]:
 
 
 def _work_faults(client: Client) -> list[Fault]:
-    """Return what is wrong with the client as a program that works on cases. Only a department's program can do so."""
+    """Return what is wrong with the client as a system that works on cases. Only a department's client can do so."""
     faults = []
     if client.department is None and (WORK_SCOPE in client.scopes or client.hall is not None):
         faults.append(Fault(pointer="/department", rule="required", value=None))
@@ -236,9 +236,9 @@ def _token_faults(client: Client) -> list[Fault]:
 def _sector_faults(client: Client) -> list[Fault]:
     if client.subject_type != PAIRWISE:
         return []
-    # the platform's own programs show the same cases, so they must all know a person by the same subject
+    # the platform's own clients show the same cases, so they must all know a person by the same subject
     faults = [Fault(pointer="/subject_type", rule="not", value=PAIRWISE)] if client.first_party else []
-    # a client with addresses at several hosts must name its sector (OpenID Connect Core, section 8.1)
+    # a client with redirect URIs at several hosts must name its sector (OpenID Connect Core, section 8.1)
     if client.sector is None and len({urlsplit(uri).hostname for uri in client.redirect_uris}) > 1:
         faults.append(Fault(pointer="/sector", rule="required", value=None))
     return faults

@@ -1,5 +1,5 @@
-"""The rules for the addresses that a client registers: where the browser returns after a sign-in, and where the client
-is told that a session has ended."""
+"""Validation of the URIs that a client registers: redirect URIs, to which the browser returns after a sign-in, and the
+back-channel logout URI, at which the client is notified that a session has ended."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ import re
 from urllib.parse import urlsplit
 
 _PORT = r":(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])"
-# the addresses of this machine. Only the numbers are allowed, because the name `localhost` may lead to another machine
-# (RFC 8252, section 7.3)
+# loopback URIs. Only IP literals are allowed, because the name `localhost` may resolve to another machine (RFC 8252,
+# section 7.3)
 LOOPBACK = re.compile(rf"http://(?:127\.0\.0\.1|\[::1\])(?P<port>{_PORT})?(?=[/?]|\Z)")
 _REST = r"[A-Za-z0-9._~:/?@!$&'()*+,;=%-]"  # the characters of RFC 3986 without `#`, `[` and `]`
 WEB_ADDRESS = re.compile(rf"https?://(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\])(?:{_PORT})?(?:[/?]{_REST}*)?")
-# the address of an app begins with a reversed domain name (RFC 8252, section 7.1). `onehall` is the platform's own app
+# the URI scheme of an app is a reversed domain name (RFC 8252, section 7.1). `onehall` is the platform's own app
 APP_ADDRESS = re.compile(rf"(?:[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)+|onehall):{_REST}+")
 MAX_LOGOUT_URI = 2_000
 _HTTPS_PORT, _LOWEST_OTHER_PORT = 443, 1024
@@ -23,8 +23,8 @@ def is_loopback(uri: str) -> bool:
 
 
 def without_port(uri: str) -> str:
-    """Return an address of this machine without its port, because apps choose the port anew each time. Return any other
-    address unchanged."""
+    """Return a loopback URI without its port, because apps choose a new port each time. Return any other URI
+    unchanged."""
     found = LOOPBACK.match(uri)
     if found is None or found["port"] is None:
         return uri
@@ -32,13 +32,13 @@ def without_port(uri: str) -> str:
 
 
 def is_registrable_uri(uri: str) -> bool:
-    """Return whether a client may register this address. It must be the complete address of a web page or an app, and
-    have no fragment (RFC 6749, section 3.1.2)."""
+    """Return whether a client may register this URI. It must be the absolute URI of a web page or an app, and have no
+    fragment (RFC 6749, section 3.1.2)."""
     return WEB_ADDRESS.fullmatch(uri) is not None or APP_ADDRESS.fullmatch(uri) is not None
 
 
 def is_logout_uri(uri: str) -> bool:
-    """Return whether a client may register this address, to be told there when a session ends (Back-Channel Logout 1.0,
+    """Return whether a client may register this URI, to be notified there when a session ends (Back-Channel Logout 1.0,
     section 2.2).
 
     It must have no fragment, and must use TLS unless it is on this machine. Ports below 1024 are refused, because they

@@ -31,7 +31,7 @@ from services.identity.transaction import Call, Transaction
 
 def prove_by_id_number(call: Call, id_number: object) -> dict[str, Any]:
     """Return a proof that the owner of the card that a clerk has read stands at the counter: `{"presence_token",
-    "expires_in", "name"}`. Most characters of the name are hidden.
+    "expires_in", "name"}`. The name is masked.
 
     The card can be any identity document. Only a clerk at a hall may do this. Raise `NotPermitted` for others, and
     `InvalidInput` for a wrong number. Raise `NotFound` if no account has confirmed the number, or if it is the clerk's
@@ -55,7 +55,7 @@ def send_code(tx: Transaction, phone: object) -> dict[str, Any]:
     """Send a code to the phone of a citizen at the counter, if they have confirmed this number. Return `{"challenge"}`,
     the code's id, which must be sent back with the code.
 
-    The answer is the same if nobody has this number. Raise `NotPermitted`, `InvalidInput`, `TooManyAttempts`.
+    The response is the same if nobody has this number. Raise `NotPermitted`, `InvalidInput`, `TooManyAttempts`.
     """
     actor = tx.actor
     require_clerk(actor)

@@ -14,7 +14,7 @@ CLERK = "clerk"
 CHANNEL = "hall"
 
 LIFETIME = timedelta(minutes=2)
-"""How long a clerk's program can take from reading the citizen's card to using the proof. It normally needs one
+"""How long a clerk's client can take from reading the citizen's card to using the proof. It normally needs one
 second."""
 
 MOST_UNKNOWN = 20
@@ -48,8 +48,8 @@ def require_clerk(actor: Actor) -> None:
 
 
 def mask_name(name: str) -> str:
-    """Return a name with most characters hidden, such as `陈*明`, `林*` or `A***e`. The clerk can ask whether this is
-    the right person, but people nearby cannot read the name."""
+    """Return a masked name, such as `陈*明`, `林*` or `A***e`. The clerk can ask whether this is the right person, but
+    people nearby cannot read the name."""
     if len(name) <= 2:
         return name[:1] + "*"
     return name[0] + "*" * min(len(name) - 2, 3) + name[-1]

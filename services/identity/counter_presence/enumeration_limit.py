@@ -1,5 +1,5 @@
-"""Limits how many unknown ID numbers one clerk can enter or read, for all purposes together. Without this, a clerk
-could find out which numbers have an account."""
+"""A rate limit against account enumeration: how many unknown ID numbers one clerk can enter or read, for all purposes
+together. Without this, a clerk could find out which numbers have an account."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Says how a clerk made sure who the person at the counter is. The token with which the clerk acts for the person
+"""How a clerk verified the identity of the person at the counter. The token with which the clerk acts for the person
 contains this as `checks`."""
 
 from __future__ import annotations

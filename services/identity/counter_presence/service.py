@@ -1,4 +1,4 @@
-"""The remote calls with which a clerk proves that a certain citizen stands at the counter."""
+"""The RPC methods with which a clerk proves that a certain citizen stands at the counter."""
 
 from __future__ import annotations
 

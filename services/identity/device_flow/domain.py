@@ -1,5 +1,5 @@
-"""The rules for signing in at a kiosk with a phone (device authorization): the form of the code that the kiosk shows,
-how often the kiosk may ask for the result, and how many wrong codes a person may enter."""
+"""The rules of the device flow (RFC 8628), for signing in at a kiosk with a phone: the form of the user code, the
+polling interval, and the rate limits for wrong codes."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ LIFETIME = timedelta(minutes=10)
 INTERVAL = timedelta(seconds=5)
 LONGEST_INTERVAL = timedelta(seconds=60)
 _ON_TIME = timedelta(milliseconds=500)
-"""How much too early a kiosk may ask for the result of a sign-in. Requests do not always take the same time to
+"""How much too early a kiosk may poll for the result of a sign-in. Requests do not always take the same time to
 arrive."""
 
 REMEMBERED = timedelta(minutes=10)
-"""For how long after its end we answer that a code has expired. Later we answer that there is no such code."""
+"""For how long after its end we respond that a code has expired. Later we respond that there is no such code."""
 
 MOST_WAITING = 5_000
 """How many kiosks of one client may wait for a sign-in at the same time. There is a limit because anybody can start a
@@ -57,7 +57,7 @@ class Decision(StrEnum):
 @dataclass(frozen=True, slots=True)
 class DeviceAuthorization:
     """A device, such as a kiosk, at which somebody wants to sign in, and which waits until they confirm it on their
-    phone. `device_name` is the name and the place that the device gives for itself."""
+    phone. `device_name` is the name and the location that the device gives for itself."""
 
     device_code_hash: str
     user_code_hash: str
@@ -79,7 +79,7 @@ class DeviceAuthorization:
 
     @property
     def raised_interval(self) -> int:
-        # RFC 8628, section 3.5: a device that asks too often must wait 5 seconds longer from now on
+        # RFC 8628, section 3.5: a device that polls too often must wait 5 seconds longer from now on
         raised = self.interval_seconds + int(INTERVAL.total_seconds())
         return min(raised, int(LONGEST_INTERVAL.total_seconds()))
 

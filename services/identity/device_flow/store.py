@@ -1,5 +1,5 @@
-"""Loads and saves the devices, such as kiosks, that wait until a person confirms a sign-in there. Callers pass all
-codes as hashes."""
+"""Loads and saves device authorizations (RFC 8628): devices, such as kiosks, that wait until a person confirms a
+sign-in there. Callers pass all codes as hashes."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def count_waiting(session: Session, client_id: str, now: datetime) -> int:
 
 
 def take_approved(session: Session, device_code_hash: str, client_id: str, now: datetime) -> DeviceAuthorization | None:
-    """Return the device if a person has confirmed the sign-in there, and save that this was used. If the device asks
+    """Return the device if a person has confirmed the sign-in there, and save that this was used. If the device polls
     twice at the same time, only one request gets the sign-in."""
     is_it = (_TABLE.c.device_code_hash == device_code_hash, _TABLE.c.client_id == client_id)
     is_approved = (_TABLE.c.decision == Decision.APPROVED, _TABLE.c.expires_at > now)

@@ -25,8 +25,8 @@ device_authorizations = Table(
     Column("amr", Words, nullable=False, server_default="{pwd}"),
 )
 
-# how many wrong codes were entered since the time window began. There is a row for each account, and the row `*` for
-# all accounts together
+# the rate limit of user codes: how many wrong codes were entered since the time window began. There is a row for each
+# account, and the row `*` for all accounts together
 user_code_tries = Table(
     "user_code_tries",
     metadata,

@@ -1,5 +1,5 @@
-"""Saves a form that a person sent after their session had ended, and gives it back to them when they have signed in
-again."""
+"""Form recovery: saves a form that a person sent after their session had ended, and gives it back to them when they
+have signed in again."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def get_form(tx: Transaction, form_id: str) -> dict[str, Any]:
     """Return a form that the caller sent after their session had ended. Raise `NotFound` if it no longer exists, and
     `NotPermitted` if it is not the caller's.
 
-    A form from a counter belongs to the clerk and the citizen together. So if a clerk has signed in again, the answer
+    A form from a counter belongs to the clerk and the citizen together. So if a clerk has signed in again, the result
     is empty until the citizen has shown their card again.
     """
     actor = tx.actor

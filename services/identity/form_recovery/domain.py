@@ -1,5 +1,5 @@
-"""The rules for forms that people sent after their session had ended: to whom they belong, how long they are kept, and
-how many."""
+"""The rules of form recovery, for forms that people sent after their session had ended: to whom they belong, how long
+they are stored, and how many."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from contracts.actors import Actor
 PURPOSE = "unsent-forms"
 LIFETIME = timedelta(hours=1)
 MOST = 10
-"""How many forms are kept for one person. If there are more, the oldest are deleted. A form can only come from a page
+"""How many forms are stored for one person. If there are more, the oldest are deleted. A form can only come from a page
 on which the person was signed in."""
 MOST_BYTES = 2_000_000
 

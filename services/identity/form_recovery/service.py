@@ -1,4 +1,4 @@
-"""The remote calls for forms that people sent after their session had ended."""
+"""The RPC methods of form recovery, for forms that people sent after their session had ended."""
 
 from __future__ import annotations
 

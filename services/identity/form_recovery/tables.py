@@ -1,4 +1,4 @@
-"""The table of forms that people sent after their session had ended. Their contents are encrypted."""
+"""The table of forms that people sent after their session had ended. Their contents are encrypted (column `sealed`)."""
 
 from __future__ import annotations
 

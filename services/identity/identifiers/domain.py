@@ -1,5 +1,5 @@
-"""The rules for identifiers, such as ID numbers, phone numbers and email addresses: in which spelling they are stored,
-and how much of them is shown."""
+"""Normalisation and masking of identifiers, such as ID numbers, phone numbers and email addresses: in which form they
+are stored, and how much of them is shown."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ so that enough stays hidden."""
 
 @dataclass(frozen=True, slots=True)
 class Particulars:
-    """The identifiers of a person, not encrypted. They are in this form only before they are stored, or when they are
+    """The identifiers of a person, in plaintext. They are in this form only before they are stored, or when they are
     needed for a reason."""
 
     id_number: str | None = None
@@ -59,8 +59,8 @@ def index_key(kind: str, value: str) -> str:
 
 
 def mask(kind: str, value: str) -> str:
-    """Return an identifier with most of its characters hidden, such as `1101**********1234`, `138****5678` or
-    `c***@example.org`. The owner can recognise it, but nobody else can use it."""
+    """Return a masked identifier, such as `1101**********1234`, `138****5678` or `c***@example.org`. The owner can
+    recognise it, but nobody else can use it."""
     if kind == EMAIL:
         local, _, domain = value.rpartition("@")
         return f"{local[:1]}***@{domain}"

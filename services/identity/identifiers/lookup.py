@@ -1,4 +1,4 @@
-"""Finds a person by what somebody typed in: a phone number, an email address, an ID number or a user name."""
+"""Account lookup by what somebody typed in: a phone number, an email address, an ID number or a user name."""
 
 from __future__ import annotations
 
@@ -39,8 +39,8 @@ class Person:
 
 
 def list_named(session: Session, vault: Vault, said: str) -> list[Person]:
-    """Return the people whom the text `said` may mean. First comes the person who has confirmed it as their number or
-    address, and then the account with this user name.
+    """Return the people whom the text `entered` may mean. First comes the person who has confirmed it as their number
+    or address, and then the account with this user name.
 
     There are two only if somebody once chose another person's number or address as their user name. This is always one
     statement, so that it takes the same time for every text.
@@ -62,8 +62,8 @@ def list_named(session: Session, vault: Vault, said: str) -> list[Person]:
 
 
 def find(session: Session, vault: Vault, said: str) -> str | None:
-    """Return the account of the person whom the text `said` means, if there is no password that would show which of two
-    people it is. Return None if nobody is found.
+    """Return the account of the person whom the text `entered` means, if there is no password that would show which of
+    two people it is. Return None if nobody is found.
 
     An ID number or a phone number only finds the person who has confirmed it, never an account with this user name.
     """
@@ -81,8 +81,8 @@ def _person(row: Any) -> Person:
 
 
 def canonical(said: str) -> str:
-    """Return the same text for all spellings of a user name, number or address. So nobody gets around a limit by typing
-    it in another way."""
+    """Return the same text for all spellings of a user name, number or address. So nobody gets around a rate limit by
+    typing it in another way."""
     for kind in KINDS:
         value = normalize(kind, said)
         if value is not None:
@@ -91,8 +91,8 @@ def canonical(said: str) -> str:
 
 
 def username_faults(username: str, own: Particulars) -> list[Fault]:
-    """Return a fault if the user name looks like an ID number, a phone number or an email address that is not the
-    person's own."""
+    """Return a validation error if the user name looks like an ID number, a phone number or an email address that is
+    not the person's own."""
     said = {index_key(kind, value) for kind, value in own.items()}
     # a user name that looks like the number of another document is allowed, because some have eight digits, like the
     # numbers that employers give their staff

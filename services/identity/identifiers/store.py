@@ -1,5 +1,5 @@
 """Loads and saves identifiers, such as ID numbers and phone numbers. They are encrypted in the database (see the module
-`vault`), but functions take and return them as normal text."""
+`vault`), but functions take and return them as plaintext."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from services.identity.identifiers.vault import Vault
 log = logging.getLogger(__name__)
 
 Follow = Callable[[Session, Mapping[bytes, bytes]], None]
-"""A function that replaces hashes of identifiers. It gets a map from the old hashes to the new ones."""
+"""A function that replaces blind indexes of identifiers. It gets a map from the old hashes to the new ones."""
 
 _HASH_BYTES = 8
 
@@ -30,7 +30,7 @@ _ROW = identifiers.c
 _OPENED = (_ROW.subject, _ROW.kind, _ROW.sealed, _ROW.key_id)
 
 # these statements are built once, because every sign-in and many pages run them. SQLAlchemy takes longer to build them
-# than PostgreSQL takes to answer
+# than PostgreSQL takes to run them
 _LIST = select(*_OPENED).where(_ROW.subject == bindparam("of"))
 _LIST_CONFIRMED = select(_ROW.kind, _ROW.confirmed_at).where(
     _ROW.subject == bindparam("of"), _ROW.confirmed_at.is_not(None)
@@ -90,10 +90,10 @@ def save_document(
 
 
 def is_free(session: Session, vault: Vault, subject: str, kind: str, value: str) -> bool:
-    """Return whether no other account has confirmed this identifier. The answer stays true until the transaction ends.
+    """Return whether no other account has confirmed this identifier. The result stays true until the transaction ends.
 
-    A unique index in the database cannot make sure of this while the key changes: the same value may then be stored
-    under an old and a new hash. So a lock lets only one transaction at a time confirm a value.
+    A unique index in the database cannot make sure of this during key rotation: the same value may then be stored under
+    an old and a new hash. So a lock lets only one transaction at a time confirm a value.
     """
     indexes = vault.indexes(kind, value)
     session.execute(select(func.pg_advisory_xact_lock(int.from_bytes(min(indexes)[:_HASH_BYTES], signed=True))))
@@ -190,12 +190,12 @@ def remove(session: Session, subject: str) -> None:
 def reseal(
     session: Session, vault: Vault, table: Table, after: tuple[Any, ...] | None, most: int, follow: Follow
 ) -> tuple[int, int, tuple[Any, ...] | None]:
-    """Encrypt some rows again that were not encrypted with the current key. They are locked until the transaction ends,
-    so that no change is lost.
+    """Re-encrypt a batch of rows that were not encrypted with the current key. They are locked until the transaction
+    ends, so that no change is lost.
 
     `table` is `identifiers`, or a table with copies of its rows. `after` is the primary key of the last row of the
-    batch before. `follow` is called with the old and the new hashes, for tables that have only the hash. Return how
-    many rows were encrypted again, how many could not be decrypted, and the `after` for the next batch.
+    batch before. `replace_indexes` is called with the old and the new hashes, for tables that have only the hash.
+    Return how many rows were re-encrypted, how many could not be decrypted, and the `after` for the next batch.
     """
     row, key = table.c, tuple(table.primary_key)
     old = select(row.subject, row.kind, row.sealed, row.key_id, row.blind_index, *key).where(row.key_id != vault.key_id)
@@ -216,7 +216,8 @@ def reseal(
 
 
 def seal_plain_mails(session: Session, vault: Vault, most: int) -> int:
-    """Encrypt some email addresses that an earlier release stored as normal text, and return how many there were."""
+    """Encrypt a batch of email addresses that an earlier release stored as plaintext, and return how many there
+    were."""
     account = identity_tables.accounts.c
     plain = select(account.subject, account.email).where(account.email.is_not(None)).limit(most)
     rows = session.execute(plain.with_for_update(skip_locked=True)).all()
@@ -272,7 +273,7 @@ def _account_of(subject: str) -> Any:
 
 
 def _get_plain_mail(session: Session, subject: str) -> str | None:
-    """Return the email address that an earlier release stored as normal text in the table of accounts.
-    `seal_plain_mails` encrypts these addresses and moves them to the table of identifiers."""
+    """Return the email address that an earlier release stored as plaintext in the table of accounts. `seal_plain_mails`
+    encrypts these addresses and moves them to the table of identifiers."""
     account = identity_tables.accounts.c
     return session.execute(select(account.email).where(account.subject == subject)).scalar()

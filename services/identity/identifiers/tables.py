@@ -1,5 +1,5 @@
 """The tables of identifiers, such as ID numbers, and of changes to the levels of assurance, which say how well a
-person's identity was checked."""
+person's identity was checked. The column `sealed` has the encrypted value."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ identifiers = Table(
     Column("blind_index", LargeBinary, nullable=False),
     Column("key_id", Text, nullable=False),
     Column("confirmed_at", Moment),
-    Column("unreachable_at", Moment),  # only for a mail address: a server has said then that it does not exist
+    Column("unreachable_at", Moment),  # email addresses only: when a message to it had a hard bounce
 )
 Index("ix_identifiers_blind_index", identifiers.c.blind_index)
 Index("ix_identifiers_key_id", identifiers.c.key_id)

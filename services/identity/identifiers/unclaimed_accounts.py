@@ -1,5 +1,5 @@
-"""Finds accounts that a partner, the takeover of running cases, or a counter has opened for somebody who was not there
-(`persons.opening`).
+"""Finds unclaimed accounts, which a partner, the import of running cases, or a counter has created for somebody who was
+not there (`persons.opening`).
 
 Their ID number is saved, but not confirmed, so its owner can still use it for an account of their own. Only these
 accounts are found by such a number: in all others, people may have entered the number of somebody else.

@@ -1,8 +1,8 @@
-"""Encrypts identifiers, such as ID numbers. Each is stored with a hash that needs a key (a blind index), by which it
+"""Field-level encryption of identifiers, such as ID numbers. Each is stored with an HMAC (a blind index), by which it
 can be found without decrypting it.
 
-Both keys, for encrypting and for the hash, are derived from ONEHALL_COOKIE_KEY. Each row says with which key it was
-made. So while the key is being changed, there can be rows of the old and of the new key (`onehall key reseal`).
+Both keys, for encryption and for the index, are derived from ONEHALL_COOKIE_KEY. Each row says with which key it was
+made. So during key rotation, there can be rows of the old and of the new key (`onehall key reseal`).
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ _PURPOSE = "onehall.identity.identifiers"
 
 @dataclass(frozen=True, slots=True)
 class Sealed:
-    """An encrypted identifier, and the hash by which it is found (`index`). The hash needs a key, so somebody who reads
-    the table can neither try out all phone numbers nor compare it with other tables."""
+    """The ciphertext of an identifier (`sealed`), and its blind index (`index`). The hash needs a key, so somebody who
+    reads the table can neither try out all phone numbers nor compare it with other tables."""
 
     sealed: bytes
     index: bytes
@@ -41,14 +41,14 @@ class _Keys:
         return hmac.digest(self._index, f"{kind}\0{index_key(kind, value)}".encode(), hashlib.sha256)
 
 
-# keep the derived keys, because deriving them takes longer than encrypting a value. A process has one set, or two while
-# the key is being changed
+# cache the derived keys, because deriving them takes longer than encrypting a value. A process has one set, or two
+# during key rotation
 _keys_of = lru_cache(maxsize=8)(_Keys)
 
 
 class Vault:
-    """Encrypts and decrypts identifiers, such as ID numbers, with `cookie_key`. While the key is being changed, it can
-    also decrypt and find values that were stored with `other_key`."""
+    """Encrypts and decrypts identifiers, such as ID numbers, with `cookie_key`. During key rotation, it can also
+    decrypt and find values that were stored with `other_key`."""
 
     def __init__(self, cookie_key: str, other_key: str | None = None) -> None:
         self._keys = _keys_of(cookie_key)
@@ -74,12 +74,12 @@ class Vault:
         return keys.seal.open(bytes(sealed), _place(subject, kind)).decode()
 
     def indexes(self, kind: str, value: str) -> list[bytes]:
-        """Return the hashes under which this identifier may be stored. There is one, or two while the key is being
-        changed."""
+        """Return the blind indexes under which this identifier may be stored. There is one, or two during key
+        rotation."""
         return [keys.index(kind, value) for keys in self._all.values()]
 
 
 def _place(subject: str, kind: str) -> bytes:
-    """Return a text that is encrypted together with an identifier. It names the row, so that the value cannot be
-    decrypted if somebody copies it to another person's row."""
+    """Return the associated data (AAD) with which an identifier is encrypted. It names the row, so that the value
+    cannot be decrypted if somebody copies it to another person's row."""
     return f"{subject}\0{kind}".encode()

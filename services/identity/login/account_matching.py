@@ -1,5 +1,6 @@
-"""Guesses whether somebody who comes from an upstream for the first time has an account already, although no account
-has confirmed their ID number. They are asked first, because only a clerk or an operator can join two accounts.
+"""Account matching: guesses whether somebody who comes from an upstream for the first time has an account already,
+although no account has confirmed their ID number. They are asked first, because only a clerk or an operator can merge
+two accounts.
 
 A guess opens nothing: the person signs in to the account with all its factors.
 """

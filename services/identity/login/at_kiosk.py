@@ -1,6 +1,6 @@
 """Signs people in at a kiosk. They enter a code from a text message, and the end of their ID number.
 
-This is the same as signing in with a code on the web (`by_code`), and the same people can use it. But a kiosk does not
+This is the same as signing in with a code on the web (`by_otp`), and the same people can use it. But a kiosk does not
 ask for a second factor, because nobody should enter one where strangers stand. A person who has a second factor is told
 after both answers that they cannot sign in here.
 """
@@ -35,7 +35,7 @@ CHANNEL: Final = "kiosk"
 
 def begin(tx: Transaction, phone: str, locale: str) -> str:
     """Send a code for a sign-in at a kiosk by text message, and return the code's id (its challenge), which must be
-    sent back with the digits. The answer is the same if the number has no account.
+    sent back with the digits. The response is the same if the number has no account.
 
     Raise `InvalidInput`, and `TooManyAttempts` in the same cases as `by_code.begin`.
     """

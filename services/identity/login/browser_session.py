@@ -25,9 +25,9 @@ from services.identity.transaction import Transaction
 class Browser:
     """The browser in which a person signs in, and its `channel`.
 
-    `request` is the address on this platform to which the person returns after signing in. `previous` is the secret of
-    the browser's present session, which stops working. `name` is a short description, such as "Firefox, Windows", by
-    which the person can recognise the browser.
+    `request` is the URL on this platform to which the person returns after signing in. `previous` is the secret of the
+    browser's present session, which stops working. `name` is a short description, such as "Firefox, Windows", by which
+    the person can recognise the browser.
     """
 
     channel: str

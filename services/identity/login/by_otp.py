@@ -1,4 +1,4 @@
-"""Signs people in with a code from a text message instead of the password.
+"""Passwordless login with a one-time code (OTP) from a text message.
 
 The code only proves that somebody has the phone. But a phone may be lost, and its number may get a new owner. So the
 person must also answer a question that only they can answer. This is so in known browsers, too, because they are often
@@ -39,7 +39,7 @@ def begin(tx: Transaction, said: str, locale: str, device: str | None) -> str:
     """Send a code for signing in by text message, and return the code's id (its challenge), which must be sent back
     with the digits. `said` is the person's user name, phone number, email address or ID number.
 
-    The answer and the work for it are the same if there is no such person. Raise `InvalidInput`. Raise
+    The response and the work for it are the same if there is no such person. Raise `InvalidInput`. Raise
     `TooManyAttempts` if there were too many codes for `said`, or from the caller's IP address.
     """
     if not said.strip():
@@ -65,8 +65,8 @@ def _may_use_codes(tx: Transaction, subject: str) -> bool:
 
 
 def prove(call: Call, challenge: str, code: str, browser: Browser) -> dict[str, Any]:
-    """Check the code for signing in. Return `pending`, a secret by which `second_step` finds the sign-in. It still
-    needs the answer to a question that only the person can answer.
+    """Check the code for signing in. Return `pending`, a secret by which `two_factor` finds the sign-in. It still needs
+    the answer to a question that only the person can answer.
 
     Raise `SignInRefused` for a wrong code. Wrong codes are counted.
     """

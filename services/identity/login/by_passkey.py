@@ -1,4 +1,4 @@
-"""Signs people in with a passkey, either alone or as the second factor after the password."""
+"""Signs people in with a passkey (WebAuthn), either alone or as the second factor after the password."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def begin_sign_in(tx: Transaction, pending: str | None = None) -> dict[str, str]
 def finish_sign_in(
     call: Call, ceremony: str, credential: str, browser: Browser, *, pending: str | None = None
 ) -> dict[str, Any]:
-    """Check the passkey's answer, and open the session. Raise `SignInRefused`, which does not say what was wrong."""
+    """Verify the passkey's response, and open the session. Raise `SignInRefused`, which does not say what was wrong."""
     if browser.channel not in CHANNELS:
         raise InvalidInput([Fault(pointer="/channel", rule="enum", value=browser.channel)])
     with call.transaction() as tx:
@@ -90,7 +90,7 @@ def _open_session(tx: Transaction, row: _Proved, waiting: PendingSignIn | None, 
 
 
 def _tell_of_copy(tx: Transaction, row: _Proved) -> None:
-    """Tell the owner that somebody has used a copy of their passkey. They are told at most once a day."""
+    """Notify the owner that somebody has used a copy of their passkey. They are notified at most once a day."""
     if deduplication.claim(tx.session, [deduplication.key_of("passkey-copied", row.id)], _COPY_TOLD_EACH, tx.now):
         note_change(tx, row.subject, security.PASSKEY_COPIED)
 
@@ -105,8 +105,8 @@ class _Proved:
 
 
 def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
-    """Check the browser's answer, and return the passkey that has signed it, and whether it was a copy of the passkey.
-    Raise `SignInRefused`."""
+    """Verify the browser's response, and return the passkey that has signed it, and whether it was a copy of the
+    passkey. Raise `SignInRefused`."""
     party = require_relying_party(tx)
     try:
         parsed = parse(credential)
@@ -125,8 +125,8 @@ def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
             expected_rp_id=party.id,
             expected_origin=party.origin,
             credential_public_key=bytes(row.public_key),
-            # compare the counter below instead of here, because the owner must be told about a copy, and the library's
-            # error would not say whose passkey it is
+            # compare the counter below instead of here, because the owner must be notified about a copy, and the
+            # library's error would not say whose passkey it is
             credential_current_sign_count=0,
             require_user_verification=True,
         )
@@ -140,8 +140,8 @@ def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
 
 
 def _lock_owner(tx: Transaction, credential_id: str) -> None:
-    """Lock the account before its passkey, as the owner's answer "this was not me" does. Otherwise the two could wait
-    for each other, and the answer would fail."""
+    """Lock the account before its passkey, as the owner's answer "this was not me" does. Otherwise the two could
+    deadlock, and the answer would fail."""
     owner = store.find_owner(tx.session, credential_id)
     if owner is not None:
         lock_recoveries(tx.session, owner)
@@ -149,9 +149,9 @@ def _lock_owner(tx: Transaction, credential_id: str) -> None:
 
 
 def _is_handle(parsed: dict[str, Any], row: Any, begun: Any) -> bool:
-    """Return whether the passkey's answer names its owner (the user handle; WebAuthn, section 7.2, step 6).
+    """Return whether the passkey's response names its owner (the user handle; WebAuthn, section 7.2, step 6).
 
-    The answer need not name anybody if the person has already given their password.
+    The response need not name anybody if the person has already given their password.
     """
     response = parsed.get("response")
     handle = response.get("userHandle") if isinstance(response, dict) else None

@@ -18,7 +18,7 @@ from services.identity.transaction import Call
 
 def sign_in(call: Call, username: str, password: str, browser: Browser) -> dict[str, Any]:
     """Check the password and open a session. If a second factor is needed first, return `pending`, a secret by which
-    `second_step` finds the sign-in. Raise `SignInRefused`. This takes the same time, whether the user name or the
+    `two_factor` finds the sign-in. Raise `SignInRefused`. This takes the same time, whether the user name or the
     password is wrong."""
     if browser.channel not in CHANNELS:
         raise InvalidInput([Fault(pointer="/channel", rule="enum", value=browser.channel)])

@@ -1,7 +1,7 @@
-"""Signs people in who come back from an upstream (an external login), and finds their account here.
+"""Federated login: signs people in who come back from an upstream (an external login), and finds their account here.
 
-The process that asks upstreams has encrypted its answer for this service (`upstreams.answers`). People whose login is
-linked with an account are signed in. All others see one page first (`arrivals`).
+The process that calls upstreams has encrypted its response for this service (`upstreams.encrypted_response`). People
+whose login is linked with an account are signed in. All others see one page first (`pending_upstream_logins`).
 """
 
 from __future__ import annotations
@@ -67,11 +67,11 @@ def sign_in(
     a question first, return `arrival`, a secret by which `get_arrival` finds it. If nobody can be signed in, return
     `refused`, which says why.
 
-    `is_expected` says whether this browser has asked for the answer. `needs_fresh` demands that the person has just
+    `is_expected` says whether this browser has requested this response. `needs_fresh` demands that the person has just
     proved who they are, and `max_age` that they have within so many seconds. Both come from the browser, so they only
     decide what the person is asked: the authorization endpoint checks the client's own demands.
 
-    Raise `SignInRefused` for an answer that we have not encrypted, or that was used before.
+    Raise `SignInRefused` for a response that we have not encrypted, or that was used before.
     """
     answer = encrypted_response.open_answer(tx.keys.seal(encrypted_response.PURPOSE), sealed, tx.now)
     used = deduplication.key_of("upstream-answer", answer.id) if answer else b""
@@ -103,7 +103,8 @@ def go_on(tx: Transaction, secret: str, browser: Browser, locale: str, *, wants_
     arrival = take_arrival(tx, secret)
     answer, found = arrival.answer, _find(tx, arrival.answer)
     if found.why in (Why.KNOWN, Why.NAMELESS) or found.why not in (None, arrival.why):
-        # the person has registered in another way meanwhile, or has removed the link, and must know what follows now
+        # the person has registered in another way in the meantime, or has removed the link, and must know what follows
+        # now
         return ask(tx, replace(arrival, why=found.why)) | {"next": arrival.next}
     is_new = found.why is not None
     if is_new and not wants_new and account_matching.find_match(tx, answer.person, document_of(answer.person)):
@@ -141,7 +142,7 @@ def _find_linked(tx: Transaction, answer: Answer) -> str | None:
     """
     this = (tx.session, answer.upstream, answer.person.subject)
     locked, linked = None, store.find_account(*this)
-    # the link may also move meanwhile, because a clerk joins two accounts
+    # the link may also move concurrently, because a clerk merges two accounts
     while linked is not None and linked != locked:
         waiting_period.lock(tx.session, linked)
         identity_store.lock_account(tx.session, linked)
@@ -178,8 +179,8 @@ def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser, *, n
     if needs_proof and not can_confirm_by_phone(tx, account.subject):
         return {"refused": Refusal.NOT_FRESH}
     if not upstream_accounts.note_use(tx, answer):
-        # a clerk has opened the account. From now on it can be recovered like any other, and no clerk joins it with the
-        # account of somebody else
+        # a clerk has opened the account. From now on it can be recovered like any other, and no clerk merges it with
+        # the account of somebody else
         recovery_store.set_password(tx.session, account.subject, password_hashing.NOBODY)
         link(tx, account.subject, answer.upstream, answer.person.subject)
         upstream_accounts.note_use(tx, answer)

@@ -1,4 +1,5 @@
-"""People who came back from an upstream, and must answer a question before they are signed in."""
+"""Pending logins through an upstream, called arrivals: people who came back from an external login, and must answer a
+question before they are signed in."""
 
 from __future__ import annotations
 
@@ -21,8 +22,8 @@ from services.identity.upstreams.domain import ARRIVALS, Why
 from services.identity.upstreams.encrypted_response import Answer
 
 LIFETIME = timedelta(minutes=30)
-"""How long a person who came back from an upstream has to answer our question. Some sign in to another account
-meanwhile."""
+"""How long a person who came back from an upstream has to answer our question. Some sign in to another account in the
+meantime."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +41,7 @@ class Arrival:
 
 
 def ask(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
-    """Keep the arrival until the person has answered. Return the secret by which their browser finds it."""
+    """Store the arrival until the person has answered. Return the secret by which their browser finds it."""
     secret = new_secret()
     said: dict[str, Any] = {
         "answer": encrypted_response.pack(arrival.answer).decode(),
@@ -74,12 +75,12 @@ def _open(tx: Transaction, secret: str, sealed: bytes | None) -> Arrival:
 
 def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
     """Return what the person's page shows: `why`, the `upstream` and its `label`, their `name` and `number`, both
-    masked, and the page `next`. `match` says why they may have an account already (`existing_accounts`). Raise
+    masked, and the page `next`. `match` says why they may have an account already (`account_matching`). Raise
     `SessionEnded`."""
     known = _open(tx, arrival, store.get_arrival(tx.session, hash_secret(arrival), tx.now))
     person, upstream = known.answer.person, store.get(tx.session, known.answer.upstream)
     document = document_of(person)
-    # some upstreams do not tell names, but whoever is asked must see as whom they would be signed in
+    # some upstreams do not send names, but whoever is asked must see as whom they would be signed in
     linked = store.find_account(tx.session, known.answer.upstream, person.subject) if known.why is Why.ASKED else None
     account = identity_store.get_account(tx.session, linked) if linked else None
     name = person.name or (account.name if account else "")

@@ -1,5 +1,5 @@
-"""Limits how often somebody can try to sign in. This stops attackers who guess passwords, but does not lock people out
-in browsers that they have used before."""
+"""Rate limiting of sign-in attempts. This stops brute-force guessing of passwords, but does not lock people out in
+browsers that they have used before."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ SignIn = Callable[[str], dict[str, Any]]
 
 
 def limit_sign_in(call: Call, said: str, password: str, device: str | None, sign_in: SignIn) -> dict[str, Any]:
-    """Call `sign_in` for the person whom the text `said` means, if there were not too many wrong passwords before.
+    """Call `sign_in` for the person whom the text `entered` means, if there were not too many wrong passwords before.
 
-    `said` is a user name, phone number, email address or ID number. `device` is the cookie by which an account knows
+    `entered` is a user name, phone number, email address or ID number. `device` is the cookie by which an account knows
     this browser. If the result contains a session, it also contains a new cookie.
 
     Raise `TooManyAttempts` if there were too many wrong passwords from the caller's IP address. This is checked first
-    and does not depend on `said`. For one account, wrong passwords are counted together, whichever of its names was
+    and does not depend on `entered`. For one account, wrong passwords are counted together, whichever of its names was
     entered. If there were too many, the sign-in is refused as if the password were wrong, and takes the same time.
     """
     with call.transaction() as tx:
@@ -52,18 +52,18 @@ def _limit(
     if is_refused:
         call.offload(password_hashing.is_password, None, password)
         raise SignInRefused
-    # if this raises an error, the tries are not given back
+    # if this raises an error, the attempts are not refunded
     answer = sign_in(person.username if person else "")
     with call.transaction() as tx:
         for bucket in taken:
-            # give them back one by one, in the order in which they were taken. So several sign-ins of one person do not
-            # block each other
+            # refund them one by one, in the order in which they were taken. So several sign-ins of one person cannot
+            # deadlock
             store.put_back(tx.session, [bucket])
         return remember_device(tx, answer, device)
 
 
 def remember_device(tx: Transaction, answer: dict[str, Any], device: str | None) -> dict[str, Any]:
-    """Add a cookie to the result of a sign-in (`answer`), by which the account knows this browser from now on. Without
+    """Add a cookie to the result of a sign-in (`result`), by which the account knows this browser from now on. Without
     a session in the result, because a second factor is still needed, it stays as it is.
 
     If the browser is new to the account, the owner gets a notice. This happens in the same transaction, before anybody
@@ -82,8 +82,8 @@ def remember_device(tx: Transaction, answer: dict[str, Any], device: str | None)
 
 
 def _take_tries(tx: Transaction, said: str, person: Person | None, cookie: str | None) -> tuple[list[Bucket], bool]:
-    """Count one try to sign in. Return the counts (buckets) in which it was counted, and whether there were too many
-    tries for this account. If `said` means no existing account, the tries are counted for this text."""
+    """Count one sign-in attempt. Return the buckets in which it was counted, and whether the rate limit of this account
+    is exceeded. If `entered` means no existing account, the attempts are counted for this text."""
     session, now, keys = tx.session, tx.now, tx.keys.limits
     known = device_cookies.find_device(tx.keys.seal(KNOWN_DEVICES), cookie, person.username if person else "", now)
     if known is not None:

@@ -1,5 +1,5 @@
-"""Lets a person add their first second factor during the sign-in. Staff must have one, so they cannot sign in before
-they have added it."""
+"""Mandatory two-factor authentication (2FA): lets a person add their first second factor during the sign-in. Staff must
+have one, so they cannot sign in before they have added it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The remote calls for signing in. There is at least one for each way to sign in and each step."""
+"""The RPC methods for signing in. There is at least one for each sign-in method and each step."""
 
 from __future__ import annotations
 

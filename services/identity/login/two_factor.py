@@ -1,5 +1,5 @@
-"""Handles the part of a sign-in after the password or the code, in which the person must prove more. It ends when the
-session is opened."""
+"""Two-factor authentication (2FA): the part of a sign-in after the password or the code, in which the person must prove
+more. It ends when the session is opened."""
 
 from __future__ import annotations
 
@@ -120,7 +120,7 @@ def send_code(tx: Transaction, secret: str, kind: str, locale: str | None = None
         raise InvalidInput([{"pointer": "/kind", "rule": "enum", "value": kind}])
     recipient = recipient_of(tx, pending.subject, kind)
     recipient = replace(recipient, locale=locale or recipient.locale)
-    # whoever went back and begins the sign-in anew may still have the code of a moment ago
+    # whoever went back and begins the sign-in again may still have the code of a moment ago
     has_code = store.get_code_challenge(tx.session, pending.secret_hash) is not None
     send = issue_code if has_code else begin_with_code
     challenge = send(tx, recipient, CODE_PURPOSE)

@@ -39,12 +39,12 @@ def register(tx: Transaction, answer: Answer, why: Why, locale: str) -> str:
 
     The account has no password, so the person signs in with the upstream, or recovers it. What the upstream has checked
     counts as confirmed. If a clerk has opened an account with the same document (`Why.COUNTER`), the document stays
-    with that one until a clerk joins the two.
+    with that one until a clerk merges the two.
     """
     person, session, vault = answer.person, tx.session, tx.keys.vault
     account = Account(str(uuid.uuid4()), new_username(), typed.text(person.name), locale=locale)
     require_valid_account(account)
-    # with no hash at all, a clerk could join the account with any other one that has the same name
+    # with no hash at all, a clerk could merge the account with any other one that has the same name
     identity_store.add_account(session, account, password_hashing.NOBODY, tx.now)
     document, is_free = document_of(person), why is not Why.COUNTER
     if document is not None:
@@ -67,7 +67,7 @@ def _save_addresses(tx: Transaction, subject: str, told: dict[str, str | None]) 
 
 
 def note_use(tx: Transaction, answer: Answer) -> bool:
-    """Note that the person has used their link. Return False if they have none."""
+    """Record that the person has used their link. Return False if they have none."""
     tells_time = answer.person.signed_in_at is not None
     return store.note_use(tx.session, answer.upstream, answer.person.subject, tx.now, tells_time=tells_time)
 
@@ -79,12 +79,12 @@ def has_address(tx: Transaction, subject: str) -> bool:
 
 
 def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
-    """Link the account that is signed in with this browser session, because the person has said that it is theirs.
-    Give it the roles of the person's groups there. Return the page `next` to which they wanted to go.
+    """Link the account that is signed in with this browser session, because the person has said that it is theirs. Give
+    it the roles of the person's groups there. Return the page `next` to which they wanted to go.
 
     They must have just signed in, with all their factors. Raise the errors of `require_fresh_owner`, and `SessionEnded`
     if they took too long. Raise `InvalidInput` if the account belongs to somebody else, as the two ID numbers say, or
-    if the upstream was closed meanwhile.
+    if the upstream was closed in the meantime.
     """
     arrived = take_arrival(tx, arrival)
     answer, person, document = arrived.answer, arrived.answer.person, document_of(arrived.answer.person)

@@ -1,4 +1,4 @@
-"""Follows a name that has changed at an upstream (an external login)."""
+"""Syncs an account's name when it has changed at an upstream (an external login)."""
 
 from __future__ import annotations
 

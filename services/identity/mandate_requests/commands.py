@@ -1,5 +1,5 @@
-"""Makes, accepts, declines and confirms requests to act for another person. There is one function for each use case,
-and each needs one transaction."""
+"""Makes, accepts, declines and confirms mandate requests, which are requests to act for another person. There is one
+function for each use case, and each needs one transaction."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     """Ask the owner of a phone number to let the caller act for them. `item` is the service item for which this is
     needed, or None for everything. Return the id of the request.
 
-    The answer does not show whether an account has the number. The number gets a text
-    message, and its owner finds the request after signing in or registering. If the caller repeats a request that still
-    waits, there is no second request and no second message. Raise `InvalidInput` or `TooManyAttempts`.
+    The response does not show whether an account has the number. The number gets a text message, and its owner finds
+    the request after signing in or registering. If the caller repeats a request that still waits, there is no second
+    request and no second message. Raise `InvalidInput` or `TooManyAttempts`.
     """
     session, now = tx.session, tx.now
     agent = require_known_program(tx.actor)
@@ -54,7 +54,7 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     require_tries(tx, [tx.keys.limits.bucket(MANDATE_REQUEST, agent)])
     index = tx.keys.vault.close(agent, _PHONE, number).index
     if len(indexes) > 1:
-        # while the key is being changed, the owner finds the request only under the hash that their own number has
+        # during key rotation, the owner finds the request only under the blind index that their own number has
         index = store.index_of_holder(session, indexes) or index
     request = MandateRequest(str(uuid.uuid4()), agent, index, identifiers.mask(_PHONE, number), its_item, now)
     # if the person has declined such a request before, send no message. They still find the request after signing in

@@ -1,5 +1,5 @@
-"""The rules for requests to act for another person: how long they wait, and how long the permission lasts. This module
-needs no clock and no database."""
+"""The rules for mandate requests (requests to act for another person): how long they wait, and how long the permission
+lasts. This module needs no clock and no database."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ class MandateRequest:
     """A request to act for another person. `agent` asks the owner of a phone number for permission to act for them.
     `item` is the service item, or None for everything.
 
-    `phone_index` is a hash of the phone number. So the request can wait for a person who has no account yet, and nobody
-    has to look up whether there is one. `named` is the number with most digits hidden. `principal` is the person who
-    has agreed.
+    `phone_index` is the blind index of the phone number. So the request can wait for a person who has no account yet,
+    and nobody has to look up whether there is one. `named` is the masked number. `principal` is the person who has
+    agreed.
     """
 
     id: str

@@ -1,4 +1,5 @@
-"""Lists requests to act for another person, for the people who made them and for the people who were asked."""
+"""Lists mandate requests (requests to act for another person), for the people who made them and for the people who were
+asked."""
 
 from __future__ import annotations
 
@@ -16,8 +17,8 @@ from services.identity.transaction import Transaction
 def list_made(tx: Transaction) -> list[dict[str, Any]]:
     """Return the requests to act for others that the caller has made, the newest first.
 
-    Each shows the phone number that the caller entered, with most digits hidden. The other person's name is shown only
-    after they have agreed.
+    Each shows the phone number that the caller entered, masked. The other person's name is shown only after they have
+    agreed.
     """
     subject = require_own(tx.actor)
     made = [each for each in store.list_of(tx.session, subject) if each.request.agent == subject]

@@ -1,4 +1,4 @@
-"""The remote calls to make, answer, list and confirm requests to act for another person."""
+"""The RPC methods to make, answer, list and confirm mandate requests (requests to act for another person)."""
 
 from __future__ import annotations
 

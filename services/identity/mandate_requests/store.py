@@ -1,4 +1,4 @@
-"""Loads and saves requests to act for another person."""
+"""Loads and saves mandate requests (requests to act for another person)."""
 
 from __future__ import annotations
 
@@ -133,8 +133,8 @@ def find_open(
 
 
 def index_of_holder(session: Session, phone_indexes: Sequence[bytes]) -> bytes | None:
-    """Return the hash under which somebody has confirmed a phone number, or None. `phone_indexes` are the hashes that
-    it may have while the key is being changed."""
+    """Return the blind index under which somebody has confirmed a phone number, or None. `phone_indexes` are those that
+    it may have during key rotation."""
     row = identifiers.c
     held = (row.kind == PHONE, row.blind_index.in_(phone_indexes), row.confirmed_at.is_not(None))
     # the lock makes `replace_indexes` wait for the new request
@@ -142,8 +142,8 @@ def index_of_holder(session: Session, phone_indexes: Sequence[bytes]) -> bytes |
 
 
 def replace_indexes(session: Session, indexes: Mapping[bytes, bytes]) -> None:
-    """Replace the hashes of phone numbers in requests, so that those that still wait are found after the key has
-    changed. `indexes` maps the old hashes to the new ones."""
+    """Replace the blind indexes of phone numbers in requests, so that those that still wait are found after key
+    rotation. `indexes` maps the old indexes to the new ones."""
     if indexes:
         session.execute(_REPLACE, {"old": list(indexes), "new": list(indexes.values())})
 

@@ -1,4 +1,4 @@
-"""The table of requests to act for another person."""
+"""The table of mandate requests (requests to act for another person)."""
 
 from __future__ import annotations
 
@@ -12,9 +12,8 @@ mandate_requests = Table(
     metadata,
     Column("id", UUID(as_uuid=False), primary_key=True),
     Column("agent", Text, ForeignKey("accounts.subject"), nullable=False),
-    # a hash of the phone number that needs a key, as in the table `identifiers`. If the key changes, it is replaced
-    # together with the one there. Requests to people without an account are then no longer found, so they must be made
-    # again
+    # the blind index of the phone number, as in the table `identifiers`. At key rotation, it is replaced together with
+    # the one there. Requests to people without an account are then no longer found, so they must be made again
     Column("phone_index", LargeBinary, nullable=False),
     Column("named", Text, nullable=False),  # the number, masked
     Column("item", Text),  # null for everything

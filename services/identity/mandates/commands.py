@@ -39,9 +39,9 @@ _A_DAY = timedelta(days=1)
 def grant(tx: Transaction, agent: object, item: object, number: object, until: object) -> dict[str, Any]:
     """Offer another person the permission to act for the caller, for one service item or one case. Return the offer.
 
-    `agent` is the other person's ID number, phone number or user name. The answer is the same if there is no such
-    person. The caller gets a notice, because it may have been somebody else with their account. Raise
-    `NotPermitted`, or `InvalidInput`, for example if the caller has given too many permissions.
+    `agent` is the other person's ID number, phone number or user name. The response is the same if there is no such
+    person. The caller gets a notice, because it may have been somebody else with their account. Raise `NotPermitted`,
+    or `InvalidInput`, for example if the caller has given too many permissions.
     """
     session, now = tx.session, tx.now
     principal = domain.require_known_program(tx.actor)
@@ -76,7 +76,7 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
 
 def accept(tx: Transaction, mandate_id: object) -> None:
     """Accept the permission to act for another person, as the person to whom it was offered. Raise `NotFound` for
-    everybody else, and `NotPermitted` for programs that have registered themselves."""
+    everybody else, and `NotPermitted` for clients that have registered themselves."""
     domain.require_known_program(tx.actor)
     mandate = _require(tx, mandate_id)
     if mandate.agent != tx.actor.subject:
@@ -208,9 +208,10 @@ def _checked(seen: Guardianship) -> tuple[IdentifiedPerson, IdentifiedPerson, st
 
 def _identified(who: str, number: object, said: object, faults: list[Fault]) -> IdentifiedPerson | None:
     """Return the identity document and the day of birth of the ward or the guardian. If something is wrong, add the
-    fault to `faults` and return None.
+    error to `errors` and return None.
 
-    `said` is the day of birth that the clerk has entered. It is used if the document's number does not contain the day.
+    `entered` is the day of birth that the clerk has entered. It is used if the document's number does not contain the
+    day.
     """
     document = identity_documents.recognized(number) if isinstance(number, str) else None
     if document is None:

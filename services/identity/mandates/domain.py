@@ -48,8 +48,8 @@ class Mandate:
     """A permission to act for another person: `agent` may act for `principal`, for one service item or one case. A
     guardian may act in everything.
 
-    `agent` is None if the principal named a person who has no account. `client` is the program with which the
-    permission was given, or None if nobody has noted it.
+    `agent` is None if the principal named a person who has no account. `client` is the client with which the permission
+    was given, or None if it was not recorded.
     """
 
     id: str
@@ -89,15 +89,15 @@ class Mandate:
 
 
 def require_own(actor: Actor) -> str:
-    """Return the caller's account. Raise `NotPermitted` for programs, and for people who act for somebody else, because
-    they cannot give permissions to act."""
+    """Return the caller's account. Raise `NotPermitted` for machine clients, and for people who act for somebody else,
+    because they cannot give permissions to act."""
     if not actor.subject or actor.subject == actor.client or actor.act is not None:
         raise NotPermitted("mandates")
     return actor.subject
 
 
 def require_known_program(actor: Actor) -> str:
-    """Return the caller's account, as `require_own` does. Also raise `NotPermitted` if the call comes from a program
+    """Return the caller's account, as `require_own` does. Also raise `NotPermitted` if the call comes from a client
     that has registered itself. Otherwise whoever runs it could let themselves act for its users."""
     if actor.is_of_stranger:
         raise NotPermitted("mandates")

@@ -1,4 +1,5 @@
-"""Shows which permissions to act for a person were given with an app, and ends them together with the app's access."""
+"""Shows which mandates (permissions to act for a person) were given with an app, and ends them together with the app's
+access."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The remote calls for permissions to act for another person (mandates) and guardianships."""
+"""The RPC methods for permissions to act for another person (mandates) and guardianships."""
 
 from __future__ import annotations
 

@@ -119,7 +119,7 @@ def end_given_since(session: Session, principal: str, since: datetime, by: str, 
 
 
 def move(session: Session, former: str, account: str) -> None:
-    """Move the permissions to act that the account `former` has given and received to another account of the same
+    """Move the permissions to act that the account `source` has given and received to another account of the same
     person. Those between these two accounts are not moved."""
     row = mandates.c
     for own, other in ((row.principal, row.agent), (row.agent, row.principal)):

@@ -14,7 +14,7 @@ mandates = Table(
     Column("id", UUID(as_uuid=False), primary_key=True),
     Column("kind", Text, nullable=False),
     Column("principal", Text, ForeignKey("accounts.subject"), nullable=False),
-    # null if the person who was named has no account. The person who gives the permission is not told this
+    # null if the person who was named has no account. The person who gives the permission does not learn this
     Column("agent", Text, ForeignKey("accounts.subject")),
     Column("named", Text),  # the name by which the principal named the agent, masked
     Column("item", Text),
@@ -25,7 +25,7 @@ mandates = Table(
     Column("ended_at", Moment),
     Column("ended_by", Text),
     Column("confirmed_by", Text),  # the clerk who has confirmed the mandate
-    # the program with which it was given. Null if a former release has saved it
+    # the client with which it was given. Null if an earlier release has saved it
     Column("client", Text),
     Index("mandates_of_principal", "principal", "created_at"),
     Index("mandates_of_agent", "agent", "created_at"),

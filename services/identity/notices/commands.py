@@ -1,7 +1,7 @@
-"""Prepares logout notices, which tell clients that a session has ended, and saves the results.
+"""Prepares back-channel logout notices, which notify clients that a session has ended, and saves the results.
 
-Notices are reserved and signed in one transaction. They are sent outside of any transaction, and the results are saved
-in another one.
+Notices are leased and signed in one transaction. They are sent outside of any transaction, and the results are saved in
+another one.
 """
 
 from __future__ import annotations
@@ -28,11 +28,11 @@ from services.identity.sessions.domain import GIVEN_UP
 log = logging.getLogger(__name__)
 
 MOST_EACH = 4
-"""How many logout notices can be on their way to one client at the same time."""
+"""How many logout notices can be in flight to one client at the same time."""
 
 TAKEN_FOR = timedelta(minutes=2)
-"""How long a logout notice is reserved for the process that sends it. This is longer than sending can take. If the
-process dies, another one sends the notice after this time."""
+"""How long a logout notice is leased to the process that sends it. This is longer than sending can take. If the process
+dies, another one sends the notice after this time."""
 
 _USER_AGENT = "OneHall-Logout/1"
 
@@ -42,7 +42,7 @@ for _word in retry_policy.FINAL:
 
 @dataclass(frozen=True, slots=True)
 class LogoutMessage:
-    """One request to a client, which tells it that a session has ended (Back-Channel Logout 1.0, section 2.5)."""
+    """One request to a client, which notifies it that a session has ended (Back-Channel Logout 1.0, section 2.5)."""
 
     notice: Notice
     uri: str
@@ -70,7 +70,7 @@ Attempt = tuple[LogoutMessage, Result]
 def take_due(
     session: Session, load_issuer: LoadIssuer, busy: Mapping[str, int], most: int, now: datetime
 ) -> list[LogoutMessage]:
-    """Reserve the logout notices that must be sent now, and return the requests to send. The token is signed anew for
+    """Lease the logout notices that must be sent now, and return the requests to send. The token is signed again for
     each attempt, because it is valid for only two minutes."""
     notices = store.claim(session, now, now + TAKEN_FOR, busy, MOST_EACH, most)
     if not notices:
@@ -90,7 +90,7 @@ def take_due(
 
 
 def settle(session: Session, attempts: Sequence[Attempt], now: datetime) -> list[str]:
-    """Save the results of sent logout notices, and return what became of each. The caller counts them in the metrics
+    """Save the results of sent logout notices, and return the outcome of each. The caller counts them in the metrics
     after the transaction."""
     words = [retry_policy.outcome(result, message.notice.attempts) for message, result in attempts]
     over, later = [], {}
@@ -121,7 +121,7 @@ def count(attempts: Sequence[Attempt], words: Sequence[str]) -> None:
 
 
 def measure(session: Session, now: datetime) -> Sight:
-    """Set the metrics of logout notices that wait. Return what was seen."""
+    """Set the metrics of pending logout notices. Return the snapshot that was read."""
     seen = store.look(session)
     metrics.logout_notices_waiting.set(seen.waiting)
     metrics.logout_notice_oldest_seconds.set((now - seen.oldest).total_seconds() if seen.oldest else 0)

@@ -1,5 +1,6 @@
-"""Answers the gateway's questions: who signs in with an upstream, and whether the population register knows somebody.
-Whatever this needs is loaded with the first question, because most platforms have no upstream."""
+"""Handles the gateway's requests that need an external server: who signs in with an upstream, and whether the
+population register knows somebody. Whatever this needs is imported lazily at the first request, because most platforms
+have no upstream."""
 
 from __future__ import annotations
 
@@ -44,7 +45,7 @@ class Questions:
         return Asker(self.call, self._loop, StaffOfOffices())
 
     def answer(self, method: str, body: bytes) -> dict[str, Any]:
-        """Return the reply to a question of the gateway."""
+        """Return the reply to a request of the gateway."""
         try:
             asked = json.loads(body)
             said = asked.get("context") or {}
@@ -74,6 +75,6 @@ class Questions:
             await self._asker.close()
 
     def call(self) -> Call:
-        """Return the object with which functions of `identity` use the database now."""
+        """Return a new `Call` context for functions of `identity`."""
         now, offload = clock.now(), lambda function, *arguments: function(*arguments)
         return Call(SYSTEM, now, self._configuration, lambda: self._keys, self._database, offload)

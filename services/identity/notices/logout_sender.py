@@ -1,5 +1,5 @@
-"""Sends logout notices when they are due, until the process is stopped. Several such processes can run. Each notice is
-sent by only one of them."""
+"""The delivery worker that sends back-channel logout notices when they are due, until the process is stopped. Several
+such processes can run. Each notice is sent by only one of them."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class Sends(Protocol):
 
 
 class NoticeSender(Sending[LogoutMessage, Result]):
-    """Sends logout notices, which tell clients that a session has ended. `load_issuer` returns the object that signs
+    """Sends logout notices, which notify clients that a session has ended. `load_issuer` returns the object that signs
     them, with the keys that are current in this transaction."""
 
     def __init__(
@@ -38,7 +38,7 @@ class NoticeSender(Sending[LogoutMessage, Result]):
         self._load_issuer = load_issuer
         self._sender = sender
         self.has_offices = False
-        """Whether staff get their roles from any upstream, as the last look at the database has shown."""
+        """Whether staff get their roles from any upstream, as the last poll of the database has shown."""
 
     def owner_of(self, message: LogoutMessage) -> str:
         return message.owner

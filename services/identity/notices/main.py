@@ -1,5 +1,5 @@
-"""The process `python -m services.identity.notices`. It tells clients that a session has ended, and asks upstreams who
-signs in there and who works at their offices, until it gets SIGTERM."""
+"""Entry point of the process `python -m services.identity.notices`. It sends back-channel logout notices, and asks
+upstreams who signs in there and who works at their offices, until it gets SIGTERM."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Asks the population register for `identity`, which must not wait for it (`persons.registry_questions`)."""
+"""Queries the population register on behalf of `identity`, which must not block on it (`persons.registry_requests`)."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from services.identity.persons.registry_requests import Access, close_answer, op
 from services.identity.transaction import Call
 
 MOST = 50
-"""How many questions may wait for the register at the same time. If there are more, the register is slow, and further
-questions get the outcome `limited` at once."""
+"""How many requests may wait for the register at the same time. If there are more, the register is slow, and further
+requests get the outcome `limited` at once."""
 
 _places = BoundedSemaphore(MOST)
 
@@ -24,8 +24,8 @@ def _registry(access: Access) -> Registry:
 
 
 def check_person(call: Call, question: str) -> dict[str, Any]:
-    """Ask the register, and return the encrypted `answer`. It is None unless `identity` has encrypted the question a
-    moment ago."""
+    """Ask the register, and return the encrypted `answer`. It is None unless `identity` has encrypted the request
+    (`question`) a moment ago."""
     opened = open_question(call.keys, question, call.now)
     if opened is None:
         return {"answer": None}

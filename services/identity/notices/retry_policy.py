@@ -1,4 +1,4 @@
-"""Decides what happens to a logout notice after an attempt to send it."""
+"""The retry policy of logout notices, with backoff: decides what happens to a notice after an attempt to send it."""
 
 from __future__ import annotations
 
@@ -12,26 +12,26 @@ from services.identity.sessions.domain import GIVEN_UP
 DELIVERED, REFUSED, RETRIED = "delivered", "refused", "retried"
 FINAL = (DELIVERED, REFUSED, GIVEN_UP)
 
-# a client must answer 200 after a successful logout (Back-Channel Logout 1.0, section 2.8), but some frameworks answer
-# 204
+# a client must respond with 200 after a successful logout (Back-Channel Logout 1.0, section 2.8), but some frameworks
+# send 204
 _DONE = (200, 204)
 _BAD_REQUEST = 400
 
 
 def outcome(result: Result, attempts: int) -> str:
-    """Return what becomes of a logout notice after an attempt to send it: it was delivered or refused, is sent again,
-    or is given up. `attempts` is the number of this attempt and begins with 1."""
+    """Return the outcome of a logout notice after an attempt to send it: it was delivered or refused, is retried, or
+    has failed for good. `attempts` is the number of this attempt and begins with 1."""
     if result.status_code in _DONE:
         return DELIVERED
     if result.status_code == _BAD_REQUEST:
         # the client says that the token is invalid or the logout failed (Back-Channel Logout 1.0, section 2.8). Another
-        # attempt would get the same answer
+        # attempt would get the same response
         return REFUSED
     return RETRIED if attempts <= len(retry_policy.DELAYS) else GIVEN_UP
 
 
 def pause(result: Result, attempts: int) -> timedelta:
-    """Return how long to wait before a logout notice is sent again. The time grows as for webhooks. If the client asks
-    for more time, it gets that, up to an hour."""
+    """Return the backoff before a logout notice is retried. It grows as for webhooks. A longer `Retry-After` of the
+    client is honoured, up to an hour."""
     asked = timedelta(seconds=min(result.retry_after or 0, retry_policy.LONGEST_RETRY_AFTER))
     return max(retry_policy.delay(attempts, random.random()), asked)  # noqa: S311 jitter

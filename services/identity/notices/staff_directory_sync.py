@@ -1,4 +1,5 @@
-"""Asks an upstream (an external login) who works at its office, and finds out how their roles here must change.
+"""Staff directory sync: asks an upstream (an external login) who works at its office, and plans how their roles here
+must change.
 
 Some upstreams have a list of staff. For others, each person has a token with which we ask whether the upstream still
 knows them.
@@ -69,10 +70,10 @@ def open_upstream(call: Call, name: str, http: httpx2.AsyncClient) -> Upstream:
 
 
 async def find(calls: Calls, name: str, upstream: Upstream, rules: Rules, *, renews: bool) -> Found:
-    """Ask who works at the office, and return the changes that the rules require. No role is changed yet. Raise a
-    `Fault` if the upstream has a list, and it is unusable or empty.
+    """Ask who works at the office, and return the changes that the rules require. No role is changed yet. Raise an
+    `UpstreamError` if the upstream has a list, and it is unusable or empty.
 
-    With `renews`, an upstream without a list is asked about each person. Otherwise, its last answers count.
+    With `renews`, an upstream without a list is asked about each person. Otherwise, its last responses count.
     """
     # read our people first: whoever signs in for the first time while the list is read may be missing there
     people = await in_transaction(calls, lambda tx: role_mapping_store.list_people(tx.session, name))

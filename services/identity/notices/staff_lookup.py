@@ -1,4 +1,5 @@
-"""Gives the code that talks to upstreams what it needs to know about staff (`asker.Staff`)."""
+"""Looks up role mapping rules and sign-out hints of staff for the code that calls upstreams. It implements
+`request_handler.Staff`."""
 
 from __future__ import annotations
 

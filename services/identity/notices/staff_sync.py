@@ -1,4 +1,5 @@
-"""Asks upstreams who still works at their offices. Whoever has left loses their roles and sessions here.
+"""Staff sync and deprovisioning: asks upstreams who still works at their offices. Whoever has left loses their roles
+and sessions here.
 
 An error, or an empty list, changes nothing. If many people would lose their roles at once, an operator has to confirm
 it with `onehall upstream staff NAME --apply`.
@@ -31,12 +32,12 @@ async def follow(calls: Calls, due: list[Office]) -> None:
     async with open_client() as http:
         for office in due:
             for outcome in _OUTCOMES:
-                # Prometheus does not see the first fault if its counter begins with it
+                # Prometheus does not see the first error if its counter begins with it
                 metrics.office_reads.labels(office.upstream, outcome)
             try:
                 outcome = await _follow(calls, office, http)
             except Exception:
-                # the other offices are asked anyway, and this one again in a few minutes
+                # the other offices are synced anyway, and this one again in a few minutes
                 log.exception("nobody knows who has left %s", office.upstream)
                 outcome = FAILED
             metrics.office_reads.labels(office.upstream, outcome).inc()

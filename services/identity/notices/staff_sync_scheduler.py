@@ -1,5 +1,5 @@
-"""Checks regularly for which offices the list of staff has to be read again. Most platforms have no office, so the code
-that reads the lists is imported only when there is one."""
+"""Scheduler of the staff sync: polls for offices whose list of staff has to be read again. Most platforms have no
+office, so the code that reads the lists is imported lazily, only when there is one."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ _LOOK_SECONDS = 30.0
 
 
 async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool]) -> None:
-    """Ask all offices when they are due, until this is cancelled. `calls` makes the object with which functions of
-    `identity` use the database, and `has_any` says whether there is an office."""
+    """Sync all offices when they are due, until this is cancelled. `calls` makes the `Call` context for functions of
+    `identity`, and `has_any` says whether there is an office."""
     while True:
         await asyncio.sleep(scaled(_LOOK_SECONDS))
         if not has_any():
@@ -30,7 +30,7 @@ async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool])
         try:
             due = await asyncio.to_thread(_take_due, calls())
         except ServiceUnavailable:
-            # the database is away, and `chassis` has said so already
+            # the database is down, and `chassis` has logged that already
             continue
         if due:
             from services.identity.notices.staff_sync import follow
@@ -39,6 +39,6 @@ async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool])
 
 
 def _take_due(call: Call) -> list[Office]:
-    """Return the offices that have to be asked now. No other process asks them at the same time."""
+    """Return the offices that have to be synced now. No other process syncs them at the same time."""
     with call.transaction() as tx:
         return role_mapping_store.take_due(tx.session, tx.now - EVERY, tx.now)

@@ -21,13 +21,14 @@ AT_ONCE = 20
 """How many requests about single people may be sent to an upstream at the same time."""
 
 DOWN_AFTER = 2 * AT_ONCE
-"""After so many requests in a row that have found the upstream unavailable, the rest waits for the next sync."""
+"""Circuit breaker: after so many requests in a row that have found the upstream unavailable, the rest waits for the
+next sync."""
 
 _PERSON_SECONDS = 3 * SECONDS
 """A check has up to three requests. Their own timeouts should come first, because they preserve a new token."""
 
 Calls = Callable[[], Call]
-"""Makes the object with which functions of `identity` use the database, with the present time."""
+"""A factory of the `Call` context for functions of `identity`, with the current time."""
 
 ResultT = TypeVar("ResultT")
 
@@ -38,7 +39,7 @@ class Checked:
 
     - `groups`: the groups of those whom the upstream still knows, by their id there.
     - `errors`: why there is no result, by account.
-    - `answered`: about how many people the upstream has answered, with groups or with a refusal.
+    - `answered`: about how many people the upstream has responded, with groups or with a refusal.
     """
 
     groups: dict[str, tuple[str, ...]] = field(default_factory=dict)
@@ -47,7 +48,7 @@ class Checked:
 
     @property
     def outage(self) -> NotSignedIn | None:
-        """An error if the upstream has answered about nobody."""
+        """An error if the upstream has responded about nobody."""
         return None if self.answered else next(iter(self.errors.values()), None)
 
 
@@ -94,7 +95,7 @@ async def check_all(calls: Calls, name: str, upstream: Renews, people: Iterable[
 async def _check(
     calls: Calls, upstream: Renews, person: Person, sealed: bytes, token: str | None
 ) -> dict[str, tuple[str, ...]]:
-    """Return the person's groups by their id at the upstream, or nothing if there is no news about them. Raise
+    """Return the person's groups by their id at the upstream, or nothing if their groups are not known. Raise
     `NotSignedIn` if the upstream has neither confirmed nor refused the token."""
     if token is None:
         raise Unreadable("lost-key")

@@ -1,4 +1,4 @@
-"""Loads logout notices that must be sent now, and saves the results of sending them."""
+"""The queue of logout notices: leases those that are due, and saves the results of sending them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from services.identity.sessions.tables import logout_notices
 from services.identity.staff.tables import offices
 from services.identity.upstreams.store import LABELS
 
-# Each client can have only a few requests at a time. So a client that does not answer does not delay the others. If
+# Each client can have only a few requests at a time. So a client that does not respond does not delay the others. If
 # another process sends notices at the same time, it skips the rows that are locked here
 _CLAIM = text(
     """
@@ -39,8 +39,8 @@ _CLAIM = text(
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """A notice which tells one client that a person's session has ended. `attempts` is how often it was sent, including
-    this time."""
+    """A notice which notifies one client that a person's session has ended. `attempts` is how often it was sent,
+    including this time."""
 
     id: str
     client_id: str
@@ -52,11 +52,11 @@ class Notice:
 def claim(
     session: Session, now: datetime, taken_until: datetime, busy: Mapping[str, int], each: int, most: int
 ) -> list[Notice]:
-    """Reserve logout notices that must be sent now, until `taken_until`, and return them. If this process dies before
-    it has saved the results, another one sends the notices after that time.
+    """Lease logout notices that must be sent now, until `leased_until`, and return them. If this process dies before it
+    has saved the results, another one sends the notices after that time.
 
-    `busy` says how many requests to each client are already running. There can be at most `each` to one client. At most
-    `most` notices are reserved.
+    `busy` says how many requests to each client are already running. There can be at most `per_client` to one client.
+    At most `limit` notices are leased.
     """
     values = {"busy": list(busy), "taken": list(busy.values()), "each": each, "most": most}
     rows = session.execute(_CLAIM, values | {"now": now, "taken_until": taken_until})

@@ -1,4 +1,4 @@
-"""Checks an access token that was sent to the provider: whether it is valid, and whose it is."""
+"""Validates an access token that was sent to the provider: whether it is valid, and whose it is."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.identity.oauth.tokens import family_of, visit_of
 @dataclass(frozen=True, slots=True)
 class LiveToken:
     """A valid access token. `holder` is the person who got it, and `family` are all tokens from the same sign-in. Both
-    are None if a program got the token for itself."""
+    are None if a machine client got the token for itself."""
 
     claims: dict[str, Any]
     family: TokenFamily | None = None
@@ -32,7 +32,7 @@ class LiveToken:
     def account(self) -> Account | None:
         """The account of the person whom the token is about. It is None if somebody acts for another person with this
         token."""
-        # a token for acting (with the claim `act`) belongs to the family of the person who acts. Its `sub` is the
+        # a delegation token (with the claim `act`) belongs to the family of the person who acts. Its `sub` is the
         # public subject of the person for whom they act
         return None if "act" in self.claims else self.holder
 

@@ -1,4 +1,4 @@
-"""The base class for remote calls that need the OpenID provider."""
+"""The base class for RPC methods that need the OpenID provider."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from services.identity.oauth.signing_keys import KeyRing
 from services.identity.oauth.tokens import BrokerResource, Issuer
 from services.identity.transaction import Transaction
 
-# Nameko makes a new service object for each call, but the loaded keys must be kept as long as the process runs
+# Nameko makes a new service object for each call, but the loaded keys must be cached as long as the process runs
 _KEY_RING = KeyRing()
 
 

@@ -1,5 +1,5 @@
-"""Issues tokens with which a person acts for another person, if they can prove that they may (token exchange, RFC
-8693).
+"""Delegation: issues tokens with which a person acts for another person, if they can prove that they may (token
+exchange, RFC 8693).
 
 `RESOLVERS` lists the accepted kinds of proof, by the type of the token that contains it. Each function there finds the
 person for whom somebody acts. The other rules are the same for all kinds. There must be a person who acts. Somebody who
@@ -34,13 +34,13 @@ from services.identity.oauth.tokens import ExchangedToken, IssuingProvider, issu
 
 ACCESS_TOKEN = "urn:ietf:params:oauth:token-type:access_token"  # noqa: S105 (the name of a kind)
 SCOPES = ("cases",)
-"""The scopes that a token for acting for another person can have. `profile` and `email` are not among them, because
-people show such data themselves."""
+"""The scopes that a delegation token can have. `profile` and `email` are not among them, because people show such data
+themselves."""
 
 
 class Unproved(InvalidRequestError):
     """The tokens in the request do not prove that the person may act for somebody. The error code is `invalid_request`,
-    as RFC 8693, section 2.2.2 requires, and the caller is not told the reason."""
+    as RFC 8693, section 2.2.2 requires, and the caller does not learn the reason."""
 
     description = "The actor token or the subject token is not valid here."
 
@@ -165,7 +165,7 @@ def _lower_level(acting: ActingPerson, principal: Account) -> int:
 
 def find_acting(provider: IssuingProvider, client: Client, actor_token: str) -> ActingPerson | None:
     """Return the person who wants to act for somebody else, from their own access token. Return None if the token is
-    not valid, belongs to a program or to another client, or is bound to another key.
+    not valid, belongs to a machine client or to another client, or is bound to another key.
 
     Also return None if the person already acts for somebody with this token. RFC 8693, section 4.1 would allow that. We
     do not, because nobody may pass on a permission that was given to them personally.

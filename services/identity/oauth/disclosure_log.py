@@ -1,5 +1,5 @@
-"""Records in a person's access log that a program outside the platform has read data about them, in an ID token or from
-userinfo.
+"""Audit logging of disclosed claims: records in a person's access log that a third-party client has read data about
+them, in an ID token or from userinfo.
 
 There is one entry for each session and client, however often the client reads the same values. With an entry each time,
 the person would not find the others. For this, a hash of the values is saved with the tokens of the session. If the
@@ -22,8 +22,8 @@ from services.identity.transaction import Transaction
 
 def note_disclosure(tx: Transaction, client: Client, family: TokenFamily, told: dict[str, Any]) -> None:
     """Add an entry to the person's access log, which says that this client has read data about them. Do nothing if it
-    has read the same values before in this session. The platform's own programs need no entry, because they show people
-    only their own data."""
+    has read the same values before in this session. First-party clients need no entry, because they show people only
+    their own data."""
     if client.first_party or not told:
         return
     # the hash needs a key. Otherwise somebody who reads it could try out to which values it belongs

@@ -1,4 +1,4 @@
-"""The rules for authorization codes and tokens: how long they work, and when a person must sign in or agree again."""
+"""The rules for authorization codes and tokens: their lifetimes, and when a person must sign in or consent again."""
 
 from __future__ import annotations
 
@@ -19,8 +19,9 @@ EXCHANGED_LIFETIME = timedelta(minutes=5)
 REFRESH_TOKEN_IDLE = timedelta(days=30)
 
 REFRESH_GRACE = timedelta(minutes=5)
-"""For how long a used refresh token still gives the same answer again. The first answer may have been lost on its way
-to the client, which may have no network for some minutes. This only works as long as the next token was not used."""
+"""The grace period in which a used refresh token gives the same response again. The first response may have been lost
+on its way to the client, which may have no network for some minutes. This only works as long as the next token was not
+used."""
 
 _LONGEST_MAX_AGE = 10**9
 
@@ -60,7 +61,7 @@ class TokenFamily:
 
     `dpop_jkt` is the thumbprint of a key. If it is set, the client must prove that it has this key to use the refresh
     tokens (RFC 9449, section 5). `sid` is the browser session in which the person signed in, if there was one. `told`
-    are hashes of data about the person that the client has read (`oauth.disclosures`).
+    are hashes of the claims that were disclosed to the client (`oauth.disclosures`).
     """
 
     id: str

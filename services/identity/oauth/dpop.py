@@ -25,7 +25,7 @@ class InvalidDPoPProof(OAuth2Error):
 
 class ProofNeeded(InvalidDPoPProof):
     """The proof that the client has its key is missing or wrong in a request with an access token (RFC 9449, section
-    7.1). The answer has the status 401."""
+    7.1). The response has the status 401."""
 
     status_code = 401
 
@@ -75,7 +75,7 @@ def require_proof(server: Any, request: ProviderRequest, scheme: str, access_tok
 
 
 def _use_proof(server: Any, request: ProviderRequest, text: str, access_token: str | None = None) -> dpop.Proof:
-    """Check the proof that a client has its key, and save that it was used, so that it works only once. Raise
+    """Check the proof that a client has its key, and save that it was used, to prevent replay. Raise
     `InvalidDPoPProof`."""
     try:
         proof = dpop.read_proof(text, request.method, request.uri, server.now.timestamp(), access_token)

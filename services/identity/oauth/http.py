@@ -1,5 +1,5 @@
-"""The requests to the OpenID provider and its answers, as plain data. The gateway passes them on by remote call, so
-there is no web framework here."""
+"""The HTTP requests to the OpenID provider and its responses, as plain data. The gateway forwards them by RPC, so there
+is no web framework here."""
 
 from __future__ import annotations
 
@@ -17,8 +17,7 @@ from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Payload, OAuth2Req
 from services.identity.oauth.claims_request import ClaimsRequest
 
 Answer = dict[str, Any]
-"""The type of an answer to an HTTP request. It has the form `{"status": int, "headers": [[name, value]], "body":
-str}`."""
+"""The type of an HTTP response. It has the form `{"status": int, "headers": [[name, value]], "body": str}`."""
 
 FORM = "application/x-www-form-urlencoded"
 _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
@@ -26,15 +25,15 @@ _LONGEST_SHOWN = 200
 
 
 def shown_address(address: str) -> str:
-    """Return an address in a form that can be part of an error's text. RFC 6749, section 5.2 allows only few characters
+    """Return a URL in a form that can be part of an error's text. RFC 6749, section 5.2 allows only few characters
     there."""
     return quote(address[:_LONGEST_SHOWN], safe=":/?#[]@!$&'()*+,;=%~", errors="replace")
 
 
 @dataclass(frozen=True, slots=True)
 class HttpRequest:
-    """An HTTP request to the provider. `url` is the whole address that the caller used, with its query. `body` is the
-    body as text."""
+    """An HTTP request to the provider. `url` is the whole URL that the caller used, with its query. `body` is the body
+    as text."""
 
     method: str
     url: str
@@ -77,7 +76,7 @@ class Parameters(OAuth2Payload):
 
     @property
     def fingerprint(self) -> str:
-        """A hash of the parameters, which identifies the request. It stays the same if a browser encodes the address in
+        """A hash of the parameters, which identifies the request. It stays the same if a browser encodes the URL in
         another way.
 
         The language of the pages (`lang`) does not change it.
@@ -99,7 +98,7 @@ class Parameters(OAuth2Payload):
 
 class ProviderRequest(OAuth2Request):
     """A request to the provider with the fields that Authlib reads. In a POST, only the parameters in the body count,
-    not those in the address.
+    not those in the query string.
 
     `claims` are the claims that the client has requested by name, if it may read them.
     """

@@ -1,4 +1,4 @@
-"""Adds the ID token to an answer with tokens, if the client has the scope `openid` (OpenID Connect Core, section
+"""Adds the ID token to a token response, if the client has the scope `openid` (OpenID Connect Core, section
 3.1.3.3)."""
 
 from __future__ import annotations
@@ -9,8 +9,8 @@ from services.identity.oauth import tokens
 
 
 class IdToken:
-    """An extension of Authlib that adds the ID token to an answer with tokens. Authlib's own extension is not used,
-    because each time a token is renewed, it would give the present time as the time of the sign-in."""
+    """An extension of Authlib that adds the ID token to a token response. Authlib's own extension is not used, because
+    each time a token is renewed, it would give the present time as the time of the sign-in."""
 
     def __call__(self, grant: Any) -> None:
         grant.register_hook("after_create_token_response", self.add_id_token)

@@ -1,4 +1,4 @@
-"""The endpoint at which programs ask whether a token is still valid (token introspection, RFC 7662). They cannot see
+"""The endpoint at which clients ask whether a token is still valid (token introspection, RFC 7662). They cannot see
 this from the signature, because the token may have been revoked.
 
 A client can ask about its own tokens. A client with the scope `introspect`, such as a server with an API, can ask about
@@ -35,12 +35,12 @@ _TOLD = (
     "authorization_details",
     "cnf",
 )
-"""The claims of an access token that the answer contains (RFC 7662, section 2.2; RFC 8693, section 4.1)."""
+"""The claims of an access token that the response contains (RFC 7662, section 2.2; RFC 8693, section 4.1)."""
 
 
 @dataclass(frozen=True, slots=True)
 class KnownToken:
-    """A token that is still valid, and what the program that asks is told about it."""
+    """A token that is still valid, and the claims that the introspection response contains."""
 
     client_id: str
     told: dict[str, Any]

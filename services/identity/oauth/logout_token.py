@@ -1,4 +1,4 @@
-"""Makes the logout token, which tells a client that a person's session has ended (OpenID Connect Back-Channel Logout
+"""Makes the logout token, which notifies a client that a person's session has ended (OpenID Connect Back-Channel Logout
 1.0, section 2.4)."""
 
 from __future__ import annotations
@@ -15,8 +15,8 @@ LIFETIME = timedelta(minutes=2)
 
 
 def logout_token(issuer: Issuer, client: Client, subject: str, sid: str, jti: str, now: datetime) -> str:
-    """Return a token that tells the client that the session `sid` of the account `subject` has ended. It contains the
-    ids by which this client knows the person and the session.
+    """Return a token that notifies the client that the session `sid` of the account `subject` has ended. It contains
+    the ids by which this client knows the person and the session.
 
     It never contains a `nonce`, so that no client can take it for an ID token.
     """

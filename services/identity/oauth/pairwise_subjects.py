@@ -1,6 +1,5 @@
 """Gives clients their own id for each person (pairwise subjects, OpenID Connect Core, section 8.1). Clients get the
-same id only if they belong to the same sector. Others cannot find out by it which of their data is about the same
-person."""
+same id only if they belong to the same sector. Others cannot correlate their data about a person by it."""
 
 from __future__ import annotations
 
@@ -64,9 +63,9 @@ class Subjects:
 def sector_of(client: Client) -> str:
     """Return the sector of a client. Clients of the same sector know a person by the same id.
 
-    It is the sector that the client has registered. If there is none, it is the host of its addresses, if they all have
-    the same one (OpenID Connect Core, section 8.1). Otherwise the client is a sector by itself. The address of the
-    person's own machine and the addresses of apps do not count as hosts, because many clients share them.
+    It is the sector that the client has registered. If there is none, it is the host of its redirect URIs, if they all
+    have the same one (OpenID Connect Core, section 8.1). Otherwise the client is a sector by itself. Loopback URIs and
+    the URIs of apps do not count as hosts, because many clients share them.
     """
     hosts = {None if is_loopback(uri) else urlsplit(uri).hostname for uri in client.redirect_uris}
     return client.sector or (hosts.pop() if len(hosts) == 1 else None) or client.id

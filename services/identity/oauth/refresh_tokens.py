@@ -1,8 +1,8 @@
-"""Checks and replaces refresh tokens. Each one works once and is replaced by the next, so only one refresh token from
-each sign-in is valid at any time.
+"""Refresh token rotation with reuse detection. Each token works once and is replaced by the next, so only one refresh
+token from each sign-in is valid at any time.
 
-The client may not receive the answer with the next token. So for some minutes (`REFRESH_GRACE`), a used token still
-gives the same next token, unless that one was already used. If it was, two programs have the tokens, and one of them
+The client may not receive the response with the next token. So for some minutes (`REFRESH_GRACE`), a used token still
+gives the same next token, unless that one was already used. If it was, two parties have the tokens, and one of them
 must have stolen them (docs/develop/reasons/identity.md).
 """
 
@@ -33,7 +33,7 @@ def claim(session: Session, secret: str, client_id: str, jkt: str | None, now: d
     """Check a refresh token and return it if the client may use it, otherwise None. Its family, which is all tokens
     from the same sign-in, stays locked until the transaction ends. The caller must also commit if the result is None.
 
-    If the token was used before, two programs have it, and we cannot know which of them is the thief. So all tokens of
+    If the token was used before, two parties have it, and we cannot know which of them is the thief. So all tokens of
     the family are revoked (RFC 9700, section 4.14.2). `jkt` is the thumbprint of the key that the client has proved.
     """
     token_hash = hash_secret(secret)
@@ -95,6 +95,6 @@ def issue_next(session: Session, client: Client, claimed: Claimed, now: datetime
 
 
 def _seal(secret: str) -> Seal:
-    """Return the object that encrypts the next refresh token, with the used token as the key. The database has only a
+    """Return the cipher that encrypts the next refresh token, with the used token as the key. The database has only a
     hash of the used token. So only a client that sends it can get the next one."""
     return Seal(secret, "onehall.identity.refresh-successor")

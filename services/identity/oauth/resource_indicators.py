@@ -25,7 +25,7 @@ def is_for_broker(parameters: OAuth2Payload) -> bool:
 
 def require_served(parameters: OAuth2Payload, grant_type: str) -> None:
     """Raise `InvalidTarget` if this grant gives no tokens for the requested server. If the request names none, the
-    token is for the API. Only programs that sign in as themselves can get a token for the message broker."""
+    token is for the API. Only machine clients (client credentials grant) can get a token for the message broker."""
     asked = _asked(parameters)
     if len(asked) > 1:
         raise InvalidTarget("A token is for one resource only. Request a token for each resource.")

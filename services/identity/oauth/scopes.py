@@ -15,9 +15,9 @@ _WISHES = frozenset((*CLAIMS, "offline_access"))
 """Scopes that are ignored if a client requests them without having registered them. Many libraries request them for
 every client.
 
-The standard allows this: clients must not rely on the facts that a scope gives (OpenID Connect Core, section 5.4), and
-`offline_access` is ignored where it is not possible (section 11). The answer with the tokens lists the scopes that the
-client really has.
+The standard allows this: clients must not rely on the claims that a scope gives (OpenID Connect Core, section 5.4), and
+`offline_access` is ignored where it is not possible (section 11). The token response lists the scopes that the client
+really has.
 """
 
 _NO_SCOPE_CHARACTER = re.compile(r"[^\x21\x23-\x5B\x5D-\x7E]")

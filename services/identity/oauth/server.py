@@ -87,7 +87,7 @@ class Provider(AuthorizationServer):
 
     def _accept_assertion(self, client: Client, assertion: str) -> bool:
         """Return whether the signed assertion with which a client authenticates is valid. It must be meant for this
-        provider: for its own address, or for the endpoint for tokens or for pushed requests (OpenID Connect Core,
+        provider: for its issuer URL, or for the endpoint for tokens or for pushed requests (OpenID Connect Core,
         section 9; RFC 9126, section 2)."""
         url = self.issuer.url
         audiences = frozenset((url, f"{url}/oauth/token", f"{url}/oauth/par"))
@@ -98,9 +98,9 @@ class Provider(AuthorizationServer):
         return use_assertion(self.session, client.id, hash_secret(jti), expires_at)
 
     def get_authorization_grant(self, request: ProviderRequest) -> Any:
-        """Return the grant for a request for a sign-in. This replaces Authlib's method, with two changes. A missing
-        `response_type` is answered with `invalid_request` (RFC 6749, section 4.1.2.1). And errors are sent only to an
-        address that the client has registered."""
+        """Return the grant for an authorization request. This replaces Authlib's method, with two changes. A missing
+        `response_type` is answered with `invalid_request` (RFC 6749, section 4.1.2.1). And errors are sent only to a
+        redirect URI that the client has registered."""
         for grant_class, extensions in self._authorization_grants:
             if grant_class.check_authorization_endpoint(request):
                 return _with_extensions(grant_class(request, self), extensions)

@@ -1,5 +1,5 @@
-"""The remote calls of the OpenID provider, for its pages and for its endpoints for programs. A timer replaces its
-keys."""
+"""The RPC methods of the OpenID provider, for its pages and for the endpoints that clients call directly. A timer
+rotates its signing keys."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class ProtocolEntrypoints(ProviderBase):
 
     @timer(interval=600, ends_things=True)
     def rotate_signing_keys(self) -> None:
-        """Replace signing keys that are too old.
+        """Rotate signing keys that are too old.
 
         To make an RSA key takes some tenths of a second, in which all other calls wait. But this happens only once in
         three months.

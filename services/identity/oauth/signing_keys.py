@@ -1,5 +1,5 @@
-"""Makes, loads and replaces the keys with which the provider signs tokens. Each key is published before it signs
-anything, and stays published until everything that it has signed has expired.
+"""Generation, loading and rotation of the keys with which the provider signs tokens (JWKS). Each key is published
+before it signs anything, and stays published until everything that it has signed has expired.
 
 A key is made when it is first needed. Its private part is stored encrypted in the database. Most tokens are signed with
 ES256 (RFC 7518, section 3.4), which is ten times faster than RS256. RS256 is only used for ID tokens of clients that
@@ -44,7 +44,7 @@ HINTS_AFTER = timedelta(days=400)
 client may have kept such a token since the last visit."""
 
 KEYS_FRESH_SECONDS = 1.0
-"""For how many seconds a process uses the keys that it has read, before it reads them again. A revoked key may still
+"""For how many seconds a process caches the keys that it has read, before it reads them again. A revoked key may still
 sign for this time."""
 
 _LOCK = 7_251_001
@@ -87,7 +87,7 @@ _NEWEST_FIRST = select(*(tables.signing_keys.c[field.name] for field in fields(S
 
 
 class KeyRing:
-    """Keeps the signing keys in memory, because a process needs them for every request."""
+    """Caches the signing keys in memory, because a process needs them for every request."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -101,7 +101,7 @@ class KeyRing:
         read_at = self._clock()
         found = _find_keys(session, seal, now)
         if found is None:
-            # do not keep keys that were just made, because this transaction may still fail
+            # do not cache keys that were just made, because this transaction may still fail
             return load_keys(session, seal, now)
         self._keys, self._read_at = found, read_at
         return found

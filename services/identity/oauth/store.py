@@ -1,4 +1,4 @@
-"""Loads and saves authorization codes, tokens, and what people have allowed clients. Callers pass secrets as hashes."""
+"""Loads and saves authorization codes, tokens, and consents. Callers pass secrets as hashes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _CODE = [tables.authorization_codes.c[field.name] for field in fields(Authorizat
 _FAMILY = [tables.token_families.c[field.name] for field in fields(TokenFamily)]
 
 # these statements are built once, because every sign-in runs them. SQLAlchemy takes longer to build them than
-# PostgreSQL takes to answer
+# PostgreSQL takes to run them
 _ADD_CODE = with_next(insert(tables.authorization_codes))
 _TAKEN = (
     delete(tables.authorization_codes)
@@ -210,9 +210,8 @@ def add_pushed_request(session: Session, uri_hash: str, client_id: str, paramete
 
 
 def open_pushed_request(session: Session, uri_hash: str, client_id: str, now: datetime, until: datetime) -> str | None:
-    """Return the parameters of a request for a sign-in that the client has sent directly, or None if it is unknown or
-    has expired. Its row stays locked until the transaction ends. When the browser comes for the first time, the request
-    is kept until `until`."""
+    """Return the parameters of a pushed authorization request, or None if it is unknown or has expired. Its row stays
+    locked until the transaction ends. When the browser comes for the first time, the request is kept until `until`."""
     pushed = tables.pushed_requests
     is_it = (
         pushed.c.uri_hash == uri_hash,
@@ -233,7 +232,7 @@ def remove_pushed_request(session: Session, uri_hash: str) -> None:
 
 
 def answer_pushed_request(session: Session, uri_hash: str, answer: bytes, until: datetime) -> None:
-    """Save the encrypted answer to a request for a sign-in, and keep it for a moment."""
+    """Save the encrypted response to a pushed authorization request, and keep it for a moment."""
     pushed = tables.pushed_requests
     session.execute(update(pushed).where(pushed.c.uri_hash == uri_hash).values(answer=answer, expires_at=until))
 

@@ -1,7 +1,7 @@
 """Issues, renews and reads tokens, and decides what they contain.
 
-Access tokens are signed JSON (JWT, RFC 9068), so the gateway can check them without asking this service. Refresh tokens
-are random texts.
+Access tokens are JWTs (RFC 9068), so the gateway can verify them without asking this service. Refresh tokens are opaque
+random strings.
 """
 
 from __future__ import annotations
@@ -159,8 +159,8 @@ class IssuingProvider(Protocol):
 
 
 def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, scope: str) -> dict[str, Any]:
-    """Issue tokens for a person, and return the answer for the client (RFC 6749, section 5.1). It contains a refresh
-    token if the person has agreed to `offline_access`.
+    """Issue tokens for a person, and return the token response (RFC 6749, section 5.1). It contains a refresh token if
+    the person has agreed to `offline_access`.
 
     If the client has proved that it has a key, the access token works only with this key (RFC 9449).
     """
@@ -180,8 +180,8 @@ def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, sc
 def issue_client_token(
     issuer: Issuer, client: Client, scope: str, now: datetime, jkt: str | None = None
 ) -> dict[str, Any]:
-    """Issue a token for a program that signs in as itself. The token names the client where another one names a person
-    (`sub`, RFC 9068, section 2.2). There is no refresh token with it (RFC 6749, section 4.4.3)."""
+    """Issue a token for a machine client. The token names the client where another one names a person (`sub`, RFC 9068,
+    section 2.2). There is no refresh token with it (RFC 6749, section 4.4.3)."""
     claims: dict[str, Any] = {"sub": client.id, "roles": [], "department": client.department, "jti": new_secret()}
     if client.organisation is not None:
         claims["organisation"] = client.organisation
@@ -241,7 +241,7 @@ def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: E
 
 
 def issue_broker_token(issuer: Issuer, client: Client, now: datetime) -> dict[str, Any]:
-    """Issue a token for the message broker. With it, a program can read the queues of its department or organisation.
+    """Issue a token for the message broker. With it, a client can read the queues of its department or organisation.
     The API does not accept this token, because it names another server and has other scopes."""
     scope, lifetime = issuer.broker.scope(client), issuer.broker.lifetime
     claims = {"sub": client.id, "aud": BROKER_AUDIENCE, "client_id": client.id, "scope": scope, "jti": new_secret()}

@@ -1,4 +1,4 @@
-"""The endpoint at which a client reads facts about the person who is signed in, such as the name (UserInfo, OpenID
+"""The endpoint at which a client reads claims about the person who is signed in, such as the name (UserInfo, OpenID
 Connect Core, section 5.3)."""
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from services.identity.oauth.http import ProviderRequest
 
 
 class TokenMissing(OAuth2Error):
-    """The request has no access token. The answer then contains no error code (RFC 6750, section 3.1)."""
+    """The request has no access token. The response then contains no error code (RFC 6750, section 3.1)."""
 
     status_code = 401
 
@@ -67,14 +67,14 @@ class UserInfoEndpoint(Endpoint):
     def _answer(self, client: Client, told: dict[str, Any]) -> tuple[int, Any, list[tuple[str, str]]]:
         if client.userinfo_alg is None:
             return 200, told, default_json_headers
-        # a signed answer also names the provider and the client (OpenID Connect Core, section 5.3.2)
+        # a signed response also names the provider and the client (OpenID Connect Core, section 5.3.2)
         about = told | {"aud": client.id}
         signed = self.server.issuer.sign(about, typ="JWT", now=self.server.now, alg=client.userinfo_alg)
         return 200, signed, [("Content-Type", "application/jwt"), ("Cache-Control", "no-store")]
 
 
 def _presented_token(request: ProviderRequest) -> tuple[str, str]:
-    """Return the scheme in small letters (`bearer` or `dpop`), and the access token. Raise an error if the token is
+    """Return the scheme in lower case (`bearer` or `dpop`), and the access token. Raise an error if the token is
     missing, or if it is both in the header and in the form.
 
     The rules are in RFC 6750, sections 2.1 and 2.2, and RFC 9449, section 7.1.

@@ -1,4 +1,4 @@
-"""Issues and checks one-time codes, in the transaction of the caller."""
+"""Issues and verifies one-time codes (OTP), in the transaction of the caller."""
 
 from __future__ import annotations
 
@@ -35,12 +35,12 @@ from services.identity.transaction import Transaction
 
 
 def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in: str | None = None) -> str:
-    """Issue a one-time code for an address, and return the code's id (its challenge). Whoever asked for the code must
+    """Issue a one-time code for an address, and return the code's id (its challenge). Whoever requested the code must
     send this id back together with the digits.
 
     The code is sent after the transaction. It works for five minutes and allows five guesses. If the same browser has
-    asked before, the earlier codes work, too, until one of them is used: a text message may be late, and people do not
-    know which one is the newest. `asked_in` is the session in which somebody asks who is signed in.
+    requested one before, the earlier codes work, too, until one of them is used: a text message may be late, and people
+    do not know which one is the newest. `requested_in` is the session of a requester who is signed in.
 
     Raise `TooManyAttempts` if too many codes were sent to this address or account. This also happens for an address
     that nobody has.
@@ -137,15 +137,15 @@ def check_code(tx: Transaction, challenge: str, purpose: str, code: str) -> Prov
     """Check a one-time code. Return the account and the address to which it was sent, or None if it is wrong, expired
     or was used already. `challenge` is the id of the code, or of a later one in the same browser (`issue_code`).
 
-    Asking for a code costs the caller's IP address one of its tries, and the right code gives this try back. So people
-    who share an IP address do not use up each other's tries. The caller of this function must also commit after a wrong
-    code, so that the guess counts.
+    Requesting a code counts against the rate limit of the caller's IP address, and the right code refunds this attempt.
+    So people who share an IP address do not use up each other's attempts. The caller of this function must also commit
+    after a wrong code, so that the guess counts.
     """
     session, keys = tx.session, tx.keys.codes
     guessed = parse_code(code) or ""
     series = store.list_series(session, challenge)
     taken = [Bucket(CODES_ADDRESS, caller) for caller in {each.asked_from for each in series} if caller is not None]
-    # lock this before the rows of the codes. Issuing a code uses the same order, so the two cannot block each other
+    # lock this before the rows of the codes. Issuing a code uses the same order, so the two cannot deadlock
     lock(session, taken)
     challenges = [each.challenge for each in series]
     hashes = [each for one in challenges for each in keys.hashes(one, guessed)]
@@ -160,13 +160,13 @@ def check_code(tx: Transaction, challenge: str, purpose: str, code: str) -> Prov
 
 def confirm_sent(tx: Transaction, challenges: list[str]) -> None:
     """Delete one-time codes that were sent. Their hashes stay, and are enough to check them. Raise `NotPermitted`
-    unless the caller is the program that sends codes."""
+    unless the caller is the client that sends codes."""
     require_sender(tx.actor, "confirm_codes_sent")
     store.forget_codes(tx.session, challenges)
 
 
 def require_sender(actor: Actor, action: str) -> None:
-    """Raise `NotPermitted` unless the caller is a program that has signed in as itself and has the scope `codes`.
+    """Raise `NotPermitted` unless the caller is a machine client that has the scope `codes`.
 
     With this scope it can read the codes of everybody. So a person must not use it, even if their token contains it.
     """

@@ -1,4 +1,4 @@
-"""The rules for one-time codes: how long they work, how many guesses they allow, and how many may be sent."""
+"""The rules for one-time codes (OTP): their lifetime, how many guesses they allow, and how many may be sent."""
 
 from __future__ import annotations
 
@@ -48,9 +48,9 @@ class Recipient:
     (`subject`), and the language.
 
     If no account was found, `kind` is None and nobody gets a code. `address` is then the text that was typed in.
-    Everything else is done and answered as usual, so that strangers do not learn which accounts exist.
+    Everything else, including the response, is as usual, to prevent account enumeration.
 
-    With `is_nobody`, nobody gets a code either, but the event that tells the sending program about a new code is still
+    With `is_nobody`, nobody gets a code either, but the event that notifies the sender of a new code is still
     published. Otherwise strangers could notice from the shorter time that nothing is sent.
 
     `named` is the account for which somebody has asked, if it gets no code this time. A code that it got a moment ago
@@ -58,7 +58,7 @@ class Recipient:
 
     With `is_claim`, somebody says that the address is theirs, because they register or add it to their account. Whether
     another account has the address is checked only when the code is sent. So the person who asks for the code cannot
-    learn it from the time that the answer takes.
+    learn it from the response time.
     """
 
     address: str

@@ -1,4 +1,4 @@
-"""Returns one-time codes that must still be sent. Only the program that sends them may read them."""
+"""Returns one-time codes (OTP) that must still be sent. Only the client that sends them may read them."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def get_codes(tx: Transaction, challenges: list[str]) -> dict[str, dict[str, Any
     """Return what is needed to send these one-time codes: for each id (`challenge`) the `kind` of message, `address`,
     `code`, `locale`, and the `seconds` for which the code still works.
 
-    If a code is missing from the answer, it must not be sent. It was already used, replaced or sent, it has expired, or
+    If a code is missing from the result, it must not be sent. It was already used, replaced or sent, it has expired, or
     its address belongs to somebody else (`list_taken`). Raise `NotPermitted`, `InvalidInput`.
     """
     require_sender(tx.actor, "get_codes")
@@ -88,7 +88,7 @@ def _require_few(challenges: list[str]) -> None:
 
 
 def _list_unsent(tx: Transaction, challenges: list[str]) -> list[tuple[Any, dict[str, Any], str | None]]:
-    """Return those of the one-time codes that must still be sent, as (row, answer, holder).
+    """Return those of the one-time codes that must still be sent, as (row, view, holder).
 
     `holder` is normally None. If somebody said that the address is theirs but another account has it, `holder` is that
     account.

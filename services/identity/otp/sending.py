@@ -1,5 +1,5 @@
-"""Sends a one-time code to an account of which the caller knows only the name. If there is no such account, everything
-looks the same to the caller."""
+"""Sends a one-time code (OTP) to an account of which the caller knows only the name. To prevent account enumeration,
+everything looks the same to the caller if there is no such account."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The remote calls for the program that sends one-time codes."""
+"""The RPC methods for the client that sends one-time codes (OTP)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Loads and saves one-time codes."""
+"""Loads and saves one-time codes (OTP)."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def lock(session: Session, names: Iterable[str]) -> None:
     """Lock these addresses or accounts until the transaction ends, so that their one-time codes are issued one after
     the other. Otherwise two codes that are issued at the same time could both count as the last one that is allowed
     today."""
-    # always lock in the same order, so that no two transactions wait for each other
+    # always lock in the same order, to avoid deadlocks
     for name in sorted(names):
         session.execute(select(func.pg_advisory_xact_lock(_LOCK_CLASS, func.hashtext(name))))
 
@@ -44,8 +44,8 @@ def count_today(session: Session, hashes: Sequence[str], subject: str | None, no
 
 
 def may_be_sent(session: Session, subject: str, purpose: str, most: int, now: datetime) -> bool:
-    """Return whether the limits allow another one-time code to this account now. `most` is how many codes it can get in
-    a day for this purpose."""
+    """Return whether the limits allow another one-time code to this account now. `max_per_day` is how many codes it can
+    get in a day for this purpose."""
     for_it = func.count().filter(codes.c.purpose == purpose)
     sent = select(func.count(), for_it, func.max(codes.c.issued_at))
     of_today = (codes.c.subject == subject, codes.c.issued_at > now - DAY)
@@ -61,8 +61,8 @@ def add(session: Session, row: dict[str, Any]) -> None:
 def list_series(session: Session, challenge: str) -> list[Any]:
     """Return this one-time code, and the others that the same browser has asked for, for the same person and purpose.
 
-    Each row has the code's id (`challenge`), and `asked_from`, the key under which the tries of the caller's IP address
-    are counted. That is None if one of the platform's own programs asked.
+    Each row has the code's id (`challenge`), and `asked_from`, the rate limit key of the caller's IP address. That is
+    None if one of the platform's own processes asked.
     """
     series = select(codes.c.series).where(codes.c.challenge == challenge).scalar_subquery()
     found = select(codes.c.challenge, codes.c.asked_from).where(
@@ -87,7 +87,7 @@ def attempt(
     Return the row if the guess was right, otherwise None. The row still contains the address, which the caller must
     remove.
     """
-    # always lock the rows in the same order, so that two guesses at the same time do not wait for each other
+    # always lock the rows in the same order, so that two guesses at the same time cannot deadlock
     guessable = select(codes.c.challenge).where(codes.c.challenge.in_(challenges), codes.c.purpose == purpose)
     locked = guessable.where(*_live(now)).order_by(codes.c.challenge).with_for_update().cte("locked")
     guessed = (

@@ -2,7 +2,7 @@
 get the permanent ids, which say nothing about the person.
 
 The service `cases` then decides which of the cases they may see. Each search is recorded in the person's access log,
-even if no case is found, and the number of searches by each member of staff is limited.
+even if no case is found, and the searches of each member of staff are rate-limited.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _PURPOSES: Final = {OFFICER: access.HANDLING, CLERK: access.COUNTER}
 
 
 def find_applicant(call: Call, number: object) -> str | None:
-    """Do the same as `find_applicants`, and return the first account or None. Only gateways of former releases call
+    """Do the same as `find_applicants`, and return the first account or None. Only gateways of earlier releases call
     this."""
     return next(iter(find_applicants(call, number)), None)
 

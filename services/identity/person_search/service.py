@@ -1,4 +1,4 @@
-"""The remote call with which staff find a person's accounts by an ID number or phone number."""
+"""The RPC method with which staff find a person's accounts by an ID number or phone number."""
 
 from __future__ import annotations
 

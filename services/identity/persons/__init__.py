@@ -1,2 +1,2 @@
-"""What people can do with their own account: register, change their addresses, have their identity checked, see their
-data, and close the account."""
+"""Account self-service: people register, change their contact details, have their identity verified, export their data,
+and close the account."""

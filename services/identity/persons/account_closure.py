@@ -1,4 +1,4 @@
-"""Closes a person's account for ever, at their own request."""
+"""Account closure: closes a person's account permanently, at their own request."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.identity.transaction import Call, Transaction
 
 
 def close_account(call: Call, password: str, session: str | None = None) -> None:
-    """Close the caller's account for ever. Their cases keep the account's permanent id, which says nothing about the
+    """Close the caller's account permanently. Their cases keep the account's permanent id, which says nothing about the
     person.
 
     Somebody who signs in with an external login may have no password. They must have just signed in with the browser
@@ -44,7 +44,7 @@ def close_account(call: Call, password: str, session: str | None = None) -> None
 def _close(tx: Transaction) -> None:
     session, subject = tx.session, tx.actor.subject
     sequence = identity_store.raise_sequence(session, subject)
-    # end the sessions first. After that, nobody would know any more which clients must be told that the session has
+    # end the sessions first. After that, nobody would know any more which clients must be notified that the session has
     # ended
     sessions.end_sessions(tx, subject, reason=Reason.CLOSED)
     outbox.add(session, AccountClosed(subject), sequence=sequence, actor=tx.actor)

@@ -1,4 +1,5 @@
-"""Erases a closed account: everything that identifies the person is deleted, and what the law requires is kept."""
+"""Erasure of a closed account's personal data: everything that identifies the person is deleted, and what the law
+requires is retained."""
 
 from __future__ import annotations
 
@@ -17,8 +18,7 @@ KEPT = (tables.accounts, assurance_changes, logout_notices)
 who checked whose identity.
 
 The access log and the cases stay, too, because the log must not be changed and the law requires the cases. They contain
-this id and nothing else about the person. Notices that tell clients about the end of a session are deleted when they
-were sent.
+this id and nothing else about the person. Logout notices are deleted when they were sent.
 """
 
 

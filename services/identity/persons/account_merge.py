@@ -1,12 +1,12 @@
-"""Joins two accounts of the same person. This is needed if a clerk has opened an account for somebody who later makes
-one themselves, or if an external login has made a second one.
+"""Merges two accounts of the same person ("joins" them, in stored names). This is needed if a clerk has opened an
+account for somebody who later makes one themselves, or if an external login has made a second one.
 
 It happens at a counter. The person's card shows that the clerk's account is theirs, because the account has the same
 document. They say that the other account is theirs, too. Everything is moved there, and the clerk's account is closed,
 because nobody can sign in to it.
 
-Accounts that a partner or a takeover of cases has opened follow in the same way (`follow`). Operators join the
-accounts that a clerk may not (`joining_by_operator`).
+Accounts that a partner or an import of cases has opened are merged in the same way (`merge_unclaimed`). Operators merge
+the accounts that a clerk may not (`operator_merge`).
 """
 
 from __future__ import annotations
@@ -47,13 +47,13 @@ JOINED = "joined-at-counter"
 
 
 def can_join(tx: Transaction, former: str, account: Account, document: tuple[str, str]) -> bool:
-    """Return whether the account `former` was opened at a counter or by an external login for the person who owns
-    `account`, so that the two can be joined. `document` is the person's card, which `former` has confirmed.
+    """Return whether the account `source` was opened at a counter or by an external login for the person who owns
+    `account`, so that the two can be merged. `document` is the person's card, which `source` has confirmed.
 
     The person's own account must have the same document or the same name. Otherwise, if a wrong phone number was told
     or typed at the counter, a stranger would get the person's cases.
     """
-    # lock the account, because another clerk may join it at the same time, or the person may set a password for it
+    # lock the account, because another clerk may merge it at the same time, or the person may set a password for it
     waiting_period.lock(tx.session, former)
     identity_store.lock_account(tx.session, former)
     opened_for = identity_store.get_account(tx.session, former)
@@ -72,7 +72,7 @@ def can_join(tx: Transaction, former: str, account: Account, document: tuple[str
 
 
 def join(tx: Transaction, former: str, account: Account) -> None:
-    """Move everything from the account `former` to `account`, and close `former`. Other services do the same with their
+    """Move everything from the account `source` to `account`, and close `source`. Other services do the same with their
     data when they get the event."""
     session, vault, subject = tx.session, tx.keys.vault, account.subject
     documents = store.list_confirmed_documents(session, vault, former)
@@ -84,7 +84,7 @@ def join(tx: Transaction, former: str, account: Account) -> None:
         _take_login(tx, former, subject, has_document=bool(documents))
     erase(tx, former)
     known = tables.accounts.c
-    # accounts that were joined to the former one earlier belong to this one from now on
+    # accounts that were merged into the source earlier belong to this one from now on
     ended = update(tables.accounts).where(or_(known.subject == former, known.joined_to == former))
     session.execute(ended.values(joined_to=subject))
     for document in documents:
@@ -105,17 +105,17 @@ def _take_login(tx: Transaction, former: str, subject: str, *, has_document: boo
 
 
 def note_joined(tx: Transaction, subject: str) -> None:
-    """Record in the access log that a clerk has joined another account with this one."""
+    """Record in the access log that a clerk has merged another account into this one."""
     look = Look.by(tx.actor, subject, access.ACCOUNT, role=CLERK, purpose=access.COUNTER)
     note_act(tx, replace(look, detail=JOINED))
 
 
 def follow(tx: Transaction, document: tuple[str, str], seen: str | None = None) -> str | None:
-    """A partner or a takeover of cases may have opened accounts for the owner of this document (`identifiers.opened`).
-    Join them with the account that has confirmed the document. Return that account, or None if nothing was joined.
+    """A partner or an import of cases may have opened accounts for the owner of this document (`identifiers.opened`).
+    Merge them into the account that has confirmed the document. Return that account, or None if nothing was merged.
 
     `seen` is the account whose owner was just seen with the document, by a clerk or an external login. Without it, a
-    clerk must have seen them earlier, as the account's level says. Otherwise nothing is joined: many people know
+    clerk must have seen them earlier, as the account's level says. Otherwise nothing is merged: many people know
     somebody's name and number. They could confirm them online, and would get the cases.
     """
     holders = unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [document]).get(document, [])
@@ -130,7 +130,7 @@ def follow(tx: Transaction, document: tuple[str, str], seen: str | None = None) 
             continue
         waiting_period.lock(tx.session, holder.subject)
         identity_store.lock_account(tx.session, holder.subject)
-        # another clerk may have joined it at the same time
+        # another clerk may have merged it at the same time
         if identity_store.get_account(tx.session, holder.subject) is not None:
             join(tx, holder.subject, account)
             joined = account.subject
@@ -138,7 +138,7 @@ def follow(tx: Transaction, document: tuple[str, str], seen: str | None = None) 
 
 
 def follow_at_counter(tx: Transaction, document: tuple[str, str], seen: str | None = None) -> bool:
-    """Do the same as `follow` for a person whose card a clerk has seen. Return whether anything was joined."""
+    """Do the same as `merge_unclaimed` for a person whose card a clerk has seen. Return whether anything was merged."""
     subject = follow(tx, document, seen)
     if subject is not None:
         note_joined(tx, subject)

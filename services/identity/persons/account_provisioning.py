@@ -1,9 +1,10 @@
-"""Finds the accounts of people whom somebody else has identified, and opens accounts for those who have none.
+"""Account provisioning: finds the accounts of people whom somebody else has identified, and opens accounts for those
+who have none.
 
-A partner has seen the person's card, a department has known them in its former system, or somebody has brought their
+A partner has seen the person's card, a department has known them in its legacy system, or somebody has brought their
 written authority to a counter. But nobody has proved here who they are. So such an account does not reserve the ID
 number (`identifiers.opened`), and nobody can sign in to it. Its owner can still confirm the number in an account of
-their own. The cases move there when a clerk or an external login has seen the person (`follow`).
+their own. The cases move there when a clerk or an external login has seen the person (`merge_unclaimed`).
 """
 
 from __future__ import annotations
@@ -71,7 +72,7 @@ def find_or_open(tx: Transaction, cards: Sequence[Card], method: str) -> list[Fo
 
 
 def _open(tx: Transaction, opened: Sequence[tuple[Account, Card]], method: str) -> None:
-    # nobody is told of these accounts, because nobody uses them. So their first event will have the number 1
+    # nobody is notified of these accounts, because nobody uses them. So their first event will have the number 1
     beginning = {"sequence": 0, "registered_at": tx.now, "password_hash": None}
     checked = {"level": CHECKED, "method": method, "by": tx.actor.subject, "at": tx.now}
     session = tx.session

@@ -1,5 +1,5 @@
-"""Raises the level of assurance of an account, which says how well the person's identity was checked. The population
-register can check it, or a clerk who has seen the person's card."""
+"""Identity verification: raises the level of assurance of an account, which says how well the person's identity was
+checked. The population register can check it, or a clerk who has seen the person's card."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def get_assurance(tx: Transaction) -> dict[str, Any]:
     `name` is the person's name. `may_correct_name` says that they can change it with the next check.
 
     `documents` are all identity documents that the person has named, each with its `kind` and `number`. `id_number` is
-    the number of the identity card, or None. Most characters of the numbers are hidden.
+    the number of the identity card, or None. The numbers are masked.
     """
     account = require_person(tx)
     particulars = store.open_particulars(tx.session, tx.keys.vault, account.subject)
@@ -70,8 +70,8 @@ def _may_correct_name(account: Account) -> bool:
 def begin_check(tx: Transaction, said: str | None, name: str | None = None) -> Question:
     """Return what the population register must be asked, so that the caller's level of assurance can rise.
 
-    `said` is the number of the document. A person who has not named one before must give it, and can give another one
-    as long as theirs is not confirmed. The same is true of the `name`. Raise `InvalidInput` with everything that is
+    `entered` is the number of the document. A person who has not named one before must give it, and can give another
+    one as long as theirs is not confirmed. The same is true of the `name`. Raise `InvalidInput` with everything that is
     wrong, or `TooManyAttempts`.
     """
     account = require_person(tx)
@@ -105,7 +105,7 @@ def finish_check(tx: Transaction, question: Question, outcome: Outcome) -> dict[
     outcome is then `no-match`.
 
     If another account has confirmed the number, the outcome is `no-match`, as for a wrong name, and the owner of that
-    account is told. Raise `NotPermitted` if somebody else has asked.
+    account is notified. Raise `NotPermitted` if somebody else has asked.
     """
     subject, check = question.about.get("subject"), question.about.get("check")
     if subject != require_person(tx).subject:
@@ -122,10 +122,10 @@ def finish_check(tx: Transaction, question: Question, outcome: Outcome) -> dict[
 
 
 def check_registry(call: Call, registry: Registry, said: str | None) -> dict[str, Any]:
-    """Ask the population register here, and wait for it. Only gateways of the former release need this."""
+    """Ask the population register here, and wait for it. Only gateways of the previous release need this."""
     with call.transaction() as tx:
         question = begin_check(tx, said)
-    # ask the register outside of any transaction, because the answer may take seconds
+    # ask the register outside of any transaction, because the response may take seconds
     outcome = registry.check(question.name, question.number, question.kind)
     with call.transaction() as tx:
         return finish_check(tx, question, outcome)
@@ -149,7 +149,7 @@ def _document(tx: Transaction, account: Account, said: str | None) -> tuple[str,
 
 def _count(tx: Transaction, subject: str) -> int:
     """Save that the population register will be asked about this account, and return the id of the new row. Raise
-    `TooManyAttempts` if it was asked too often. Questions that it did not answer do not count."""
+    `TooManyAttempts` if it was asked too often. Requests that it did not answer do not count."""
     session, now = tx.session, tx.now
     identity_store.lock_account(session, subject)
     row = registry_checks.c
@@ -165,7 +165,7 @@ def _count(tx: Transaction, subject: str) -> int:
 
 
 def _confirm(tx: Transaction, subject: str, document: tuple[str, str]) -> bool:
-    """Save the identity document as confirmed for this account. If another account has already confirmed it, tell the
+    """Save the identity document as confirmed for this account. If another account has already confirmed it, notify the
     owner of that account, and return False."""
     session, vault = tx.session, tx.keys.vault
     if store.is_free(session, vault, subject, *document):
@@ -179,8 +179,8 @@ def _confirm(tx: Transaction, subject: str, document: tuple[str, str]) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class ShownDocument:
-    """The identity document that a clerk has seen. `former` is an earlier document that it replaces, or None. `name` is
-    the name on it, if the clerk has entered it."""
+    """The identity document that a clerk has seen. `previous` is an earlier document that it replaces, or None. `name`
+    is the name on it, if the clerk has entered it."""
 
     document: tuple[str, str]
     former: tuple[str, str] | None
@@ -191,11 +191,11 @@ def raise_at_counter(
     call: Call, named: str, id_number: str, former: str | None = None, name: str | None = None
 ) -> dict[str, Any]:
     """Raise the account `named` to level of assurance 3, because a clerk has read the person's card. Return `{"name",
-    "level", "joined"}`. Most characters of the name are hidden.
+    "level", "joined"}`. The name is masked.
 
     `id_number` is the number of any identity document. If this document replaces one that the account has confirmed,
     `former` is the number of the old one, because a renewed passport has a new number. `joined` is true if the person
-    had another account that was opened at a counter. Everything in it was moved to this one.
+    had another account that was opened at a counter. It was merged into this one.
 
     `named` may be mistyped, and then it names a stranger. So an account that has confirmed no document must be the
     person's for another reason, too (`_fault_of_owner`).
@@ -271,7 +271,7 @@ def _fault_of_owner(
 def require_person(tx: Transaction) -> Account:
     """Return the account of the person who makes the call.
 
-    Raise `NotPermitted` for programs, and for people who act for somebody else.
+    Raise `NotPermitted` for machine clients, and for people who act for somebody else.
     """
     actor = tx.actor
     if not actor.subject or actor.subject == actor.client or actor.act is not None:

@@ -1,4 +1,4 @@
-"""Encrypts all identifiers, such as ID numbers, again when the key has changed."""
+"""Key rotation: re-encrypts all identifiers, such as ID numbers, when the key has changed."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ most."""
 
 
 def reseal(database: Database, vault: Vault) -> tuple[int, int]:
-    """Encrypt all identifiers with the present key. Return how many were encrypted, and how many could not be
+    """Re-encrypt all identifiers with the current key. Return how many were encrypted, and how many could not be
     decrypted.
 
     The work is done in many short transactions. It can be stopped and repeated while the platform runs, because all

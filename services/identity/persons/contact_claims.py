@@ -1,8 +1,8 @@
-"""Tells people that somebody has entered their phone number or email address as their own. Only those who can read
-messages there are told.
+"""Notifies people that somebody has entered their phone number or email address as their own. Only those who can read
+messages there are notified.
 
-The person who has entered it learns nothing. They may have entered the number of a relative, or a number that belonged
-to somebody else before.
+The person who has entered it learns nothing, which prevents account enumeration. They may have entered the number of a
+relative, or a number that belonged to somebody else before.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ def answer_claims(tx: Transaction, challenges: list[str]) -> dict[str, dict[str,
     """Return where to send a message instead of a one-time code, because the address already belongs to an account. The
     result has `kind`, `address` and `locale` for each code's id (its challenge).
 
-    This is found out only when the codes are to be sent, not when somebody asks for one. So the time that the page
-    takes to answer does not show whether an account has the address. Raise `NotPermitted`, `InvalidInput`.
+    This is found out only when the codes are to be sent, not when somebody asks for one. So the page's response time
+    does not show whether an account has the address. Raise `NotPermitted`, `InvalidInput`.
     """
     taken = list_taken(tx, challenges)
     # the phone may have a new owner by now. So the owner of the account also gets a message in their inbox and by email
@@ -48,8 +48,8 @@ def answer_claims(tx: Transaction, challenges: list[str]) -> dict[str, dict[str,
 
 
 def tell_holder(tx: Transaction, subject: str) -> None:
-    """Tell the owner of an account that somebody else has entered their number or address. They get a message in their
-    inbox and by email, at most once in `AGAIN_AFTER`."""
+    """Notify the owner of an account that somebody else has entered their number or address. They get a message in
+    their inbox and by email, at most once in `AGAIN_AFTER`."""
     session, now = tx.session, tx.now
     row = {"subject": subject, "told_at": now}
     is_long_ago = claim_notices.c.told_at <= now - AGAIN_AFTER

@@ -1,4 +1,4 @@
-"""Returns the addresses and languages of people, for programs that send them messages."""
+"""Returns the contact details and languages of people, for clients that send them messages."""
 
 from __future__ import annotations
 
@@ -41,17 +41,17 @@ _FIND = Prepared(
 
 
 def get_contacts(tx: Transaction, subjects: list[str]) -> dict[str, dict[str, str]]:
-    """Return how to reach these people, by account: email address, phone number, language, name, and browsers and chats
-    for notices (`addresses_of`). Unknown accounts are left out.
+    """Return how to reach these people, by account: email address, phone number, language, name, and push endpoints
+    (`addresses_of`). Unknown accounts are left out.
 
     `letter` is `yes` for people with a postal address. The address itself is only given to the officer who prints a
     letter. For staff, `roles` (separated by spaces) and `department` are their present ones.
 
     A child has an account to which nobody signs in, and no address. Their guardian's addresses are returned instead.
 
-    Only a program that has signed in as itself with the scope `contacts` may call this. Raise `NotPermitted` for
-    others. The scope gives access to the data of everybody, so a person must not use it, even if their token contains
-    it. Each person's access log gets one entry a day.
+    Only a machine client with the scope `contacts` may call this. Raise `NotPermitted` for others. The scope gives
+    access to the data of everybody, so a person must not use it, even if their token contains it. Each person's access
+    log gets one entry a day.
     """
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:

@@ -63,7 +63,7 @@ def register_at_counter(call: Call, registry: Registry | None, id_number: object
     """
     card = begin_at_counter(call, id_number, name)
     kind, number = card.document
-    # if the register does not answer, it is enough that the clerk has seen the card
+    # if the register does not respond, it is enough that the clerk has seen the card
     return finish_at_counter(call, card, registry.check(card.name, number, kind) if registry else None)
 
 
@@ -90,7 +90,7 @@ def finish_at_counter(call: Call, card: Card, outcome: Outcome | None) -> dict[s
     """Open the account, unless the population register has another name for the number."""
     require_clerk(call.actor)
     if outcome is Outcome.NO_MATCH:
-        # do not give the try back, because a clerk could otherwise try out names until one fits
+        # do not refund the attempt, because a clerk could otherwise try out names until one fits
         raise InvalidInput([Fault(pointer="/name", rule="registered", value=None)])
     with call.transaction() as tx:
         proof = _open(tx, card)
@@ -101,7 +101,7 @@ def finish_at_counter(call: Call, card: Card, outcome: Outcome | None) -> dict[s
 
 
 def _fault_of_holder(tx: Transaction, card: Card) -> Fault | None:
-    """Return what prevents a new account for this card, or None. It is a fault if the number already has an account.
+    """Return what prevents a new account for this card, or None. It is an error if the number already has an account.
     The clerk then learns this about the person, so their access log gets an entry."""
     holder = store.find(tx.session, tx.keys.vault, *card.document)
     if holder is None:

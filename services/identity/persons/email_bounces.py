@@ -1,5 +1,5 @@
-"""Marks email addresses that do not exist, as mail servers have answered. The pages ask the owner to check such an
-address.
+"""Bounce handling: marks email addresses that do not exist, as mail servers have reported. The pages ask the owner to
+check such an address.
 
 The mark is removed when the address is saved again, because the person has then changed or confirmed it.
 """
@@ -17,7 +17,7 @@ from services.identity.transaction import Transaction
 
 _MOST = 500
 
-# lock the rows always in the same order, so that two calls do not wait for each other
+# lock the rows always in the same order, so that two calls cannot deadlock
 _MARK = statement(
     """
     WITH wrong AS (
@@ -34,11 +34,11 @@ _MARK = statement(
 
 
 def mark_unreachable(tx: Transaction, mails: list[dict[str, str]]) -> None:
-    """Mark the email addresses of these accounts, because emails to them came back. Each entry has the `subject` (the
+    """Mark the email addresses of these accounts, because emails to them bounced. Each entry has the `subject` (the
     account's permanent id) and the time when the email was written (`written_at`).
 
     An address that was confirmed after that time is not marked, because it may be a new one or may exist now. Unknown
-    accounts are left out. Raise `InvalidInput`, or `NotPermitted` unless the caller is a program that may read
+    accounts are left out. Raise `InvalidInput`, or `NotPermitted` unless the caller is a machine client that may read
     contacts.
     """
     actor = tx.actor

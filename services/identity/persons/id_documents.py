@@ -1,4 +1,4 @@
-"""Checks the number and the name that somebody has entered from a person's identity document."""
+"""Validates the number and the name that somebody has entered from a person's identity document."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ def name_faults(name: str, pointer: str = "/name") -> list[Fault]:
 
 
 def read_card(id_number: object, said: object, place: str = "") -> Card:
-    """Return a card from what was typed or sent. Raise `InvalidInput` with everything that is wrong with it. `place` is
-    the pointer of the object that contains `id_number` and `name`."""
+    """Return a card from what was typed or sent. Raise `InvalidInput` with everything that is wrong with it. `pointer`
+    is the JSON pointer of the object that contains `id_number` and `name`."""
     name = typed.text(said) if isinstance(said, str) else ""
     faults = name_faults(name, f"{place}/name")
     try:

@@ -11,7 +11,7 @@ from services.identity.transaction import Transaction
 
 def choose_language(tx: Transaction, locale: str) -> None:
     """Save the language in which the caller wants messages. Raise `InvalidInput` for an unknown language. Raise
-    `NotPermitted` for programs, and for people who act for somebody else."""
+    `NotPermitted` for machine clients, and for people who act for somebody else."""
     account = require_person(tx)
     if locale not in LOCALES:
         raise InvalidInput([Fault(pointer="/locale", rule="enum", value=list(LOCALES))])

@@ -1,4 +1,4 @@
-"""Lets an operator join two accounts of one person, of which an external login has made one."""
+"""Lets an operator merge two accounts of one person, of which an external login has made one."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ JOINED = "joined"
 
 
 def require_joinable(tx: Transaction, former: str, kept: str, *, other_name: bool) -> tuple[Account, Account]:
-    """Lock and return the accounts with these user names if `former` may be joined to `kept`. `other_name` allows that
-    their names differ. Raise `NotFound`, or `InvalidInput` whose `value` is the reason."""
+    """Lock and return the accounts with these user names if `source` may be merged into `target`. `other_name` allows
+    that their names differ. Raise `NotFound`, or `InvalidInput` whose `value` is the reason."""
     subjects = [store.find_subject(tx.session, username) or "" for username in (former, kept)]
     for subject in sorted(subjects):
         waiting_period.lock(tx.session, subject)
@@ -45,7 +45,7 @@ def require_joinable(tx: Transaction, former: str, kept: str, *, other_name: boo
 
 
 def join_accounts(tx: Transaction, former: str, kept: str, *, other_name: bool = False) -> None:
-    """Move the cases, external logins and confirmed documents of the account `former` to `kept`, and close `former`.
+    """Move the cases, external logins and confirmed documents of the account `source` to `target`, and close `source`.
     Raise the errors of `require_joinable`.
 
     Roles do not move. Those of an office come back at the next sign-in there.

@@ -26,8 +26,8 @@ _PLACE: Final = "/applicant"
 
 def identify_for_partner(call: Call, id_number: object, name: object) -> dict[str, Any]:
     """Return the account of a person whom a partner has identified: the `subject`, and the `account` in the form of
-    `get_known_facts`, with nothing but what the partner has said. Open an account if there is none; the result does not
-    tell that.
+    `get_known_facts`, with nothing but what the partner has sent. Open an account if there is none; the result does not
+    reveal that.
 
     Raise `NotPermitted` for everybody but partners, `TooManyAttempts`, and `InvalidInput` if the ID number belongs to
     an account with another name.

@@ -31,7 +31,7 @@ def change_password(call: Call, secret: str, old: str, new: str) -> None:
         account = require_owner(tx, secret).account
         known = identity_store.get_password_hash(tx.session, account.username)
         own = own_data(tx, account.subject)
-        # limit the tries, because somebody could guess the old password in a browser that the owner left open
+        # rate-limit the attempts, because somebody could guess the old password in a browser that the owner left open
         tries = [tx.keys.limits.bucket(PASSWORD_AGAIN, account.subject)]
         limiter.require_tries(tx, tries)
         has_none = known is not None and known[1] == password_hashing.NOBODY
@@ -43,12 +43,12 @@ def change_password(call: Call, secret: str, old: str, new: str) -> None:
     new_hash = call.offload(password_hashing.hash_password, new)
     with call.transaction() as tx:
         limits.put_back(tx.session, tries)
-        # lock rows in the same order as a sign-in does, so that the two cannot block each other (see the module
-        # `waiting`)
+        # lock rows in the same order as a sign-in does, so that the two cannot deadlock (see the module
+        # `waiting_period`)
         store.lock_all_pending(tx.session, account.subject)
         waiting_period.cancel_by_owner(tx, account.subject)
         if has_none:
-            # no former password shows whether the owner has answered "this was not me" meanwhile
+            # no previous password shows whether the owner has answered "this was not me" in the meantime
             lock_fresh_owner(tx, secret)
         note_change(tx, account.subject, "password-changed")
         if not identity_store.replace_password_hash(tx.session, account.subject, known[1], new_hash):

@@ -1,4 +1,5 @@
-"""Returns all data that this service has about a person, for the person themselves. Only secrets are left out."""
+"""Personal data export: returns all data that this service has about a person, for the person themselves. Only secrets
+are left out."""
 
 from __future__ import annotations
 
@@ -33,7 +34,7 @@ from services.identity.transaction import Transaction
 from services.identity.upstreams.tables import upstream_links
 
 MOST_ROWS: Final = 1_000
-"""How many rows of each table a person gets at most in the file with their own data."""
+"""How many rows of each table a person gets at most in their data export."""
 
 _TABLES: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
     "consents": (tables.consents.c.subject, ("client_id", "scopes", "given_at")),
@@ -58,8 +59,8 @@ _TABLES: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
     ),
     "mandate_requests": (mandate_requests.c.agent, ("named", "item", "asked_at", "answered_at", "answer")),
 }
-"""The tables from which a person gets the rows about themselves. For each part of the file with their data, this names
-the column with the owner of a row, and the columns that are shown."""
+"""The tables from which a person gets the rows about themselves. For each part of the export, this names the column
+with the owner of a row, and the columns that are shown."""
 
 _FACTORS: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
     "apps": (totp_factors.c.subject, ("added_at", "used_at")),
@@ -67,17 +68,17 @@ _FACTORS: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
     "codes": (code_factors.c.subject, ("kind", "added_at")),
 }
 """The tables with a person's second factors, in the same form as `_TABLES`. They are the part `second_factors` of the
-file with the person's data."""
+export."""
 
 SHOWN: Final = frozenset(whose.table.name for whose, _ in (*_TABLES.values(), *_FACTORS.values())) | {
     tables.accounts.name,
     identifiers.name,
     assurance_changes.name,
     postal_addresses.name,
-    # these rows are added to the file by `look_reports.queries.list_own`
+    # these rows are added to the export by `look_reports.queries.list_own`
     reports.name,
 }
-"""The names of all tables whose rows people get in the file with their own data."""
+"""The names of all tables whose rows people get in their data export."""
 
 
 def get_id_number(tx: Transaction) -> str | None:
@@ -94,7 +95,7 @@ def get_personal_data(tx: Transaction) -> dict[str, Any]:
     """Return all data that this service has about the caller, for a file that they can download.
 
     The caller's access log gets an entry, because whoever has the file can read everything in it. Raise `NotPermitted`
-    for programs, and for people who act for somebody else.
+    for machine clients, and for people who act for somebody else.
     """
     account = require_person(tx)
     session, subject = tx.session, account.subject

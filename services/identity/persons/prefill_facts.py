@@ -1,4 +1,4 @@
-"""Returns facts about a person that the platform knows, so that forms do not have to ask for them."""
+"""Returns facts about a person that the platform knows, with which forms are prefilled."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ _FIND = Prepared(
 
 def get_known_facts(tx: Transaction) -> dict[str, Any] | None:
     """Return what the platform knows about the person for whom the call is made, so that forms do not have to ask for
-    it. Return None for programs, which have no account.
+    it. Return None for machine clients, which have no account.
 
     The result has the `name`, and `is_name_confirmed` says whether a register or a clerk has compared it. `documents`
     (with kind and number), `phone` and `email` are there only if they are confirmed. `postal_address` may be None.

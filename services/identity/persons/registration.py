@@ -1,8 +1,8 @@
-"""Lets people register an account themselves. First they prove a phone number, an email address or both with a code.
-Then they enter their name, a password and the number of their identity document.
+"""Self-registration (sign-up). First they prove a phone number, an email address or both with a code. Then they enter
+their name, a password and the number of their identity document.
 
-Each step does the same, whether an address already has an account or not. If it has one, only a message to that address
-says so (see the module `claims`).
+To prevent account enumeration, each step does the same, whether an address already has an account or not. If it has
+one, only a message to that address says so (see the module `contact_claims`).
 """
 
 from __future__ import annotations
@@ -95,7 +95,7 @@ def finish_registration(call: Call, secret: str, said: dict[str, str]) -> Accoun
     """Create the account of a person who registers, and return it. The phone number and email address are already
     confirmed. A register or a clerk confirms the identity document later.
 
-    `said` is what the person has entered: `password`, `name` and `id_number`. `document` is the kind of identity
+    `details` is what the person has entered: `password`, `name` and `id_number`. `document` is the kind of identity
     document, if it is not a citizen's identity card. `username` is there only if the gateway still asks for one.
 
     Raise `NotFound` unless each address of the registration is proved. Raise `UsernameTaken`, or `InvalidInput`, for
@@ -121,7 +121,7 @@ def finish_registration(call: Call, secret: str, said: dict[str, str]) -> Accoun
 
 
 def check_details(call: Call, secret: str, said: dict[str, str]) -> None:
-    """Check what the person has entered, as `finish_registration` does, and create no account.
+    """Check what the person has entered (`said`), as `finish_registration` does, and create no account.
 
     The gateway calls this before it asks the person a question about their entries, so that they see the question and
     all errors at once.

@@ -1,12 +1,13 @@
-"""Asks the population register whether an identity document belongs to a name. Each register can be used that has the
-following HTTP interface.
+"""HTTP client that asks the population register whether an identity document belongs to a name. Each register can be
+used that has the following HTTP interface.
 
 `POST <url>/oauth/token` returns a token for client credentials (RFC 6749, section 4.4). With it, `POST
-<url>/v1/identity-checks` takes `{"name", "id_number"}`, and answers `{"result": "match" | "no-match"}`. If it is asked
-too often, it answers 429 with `Retry-After`. The address must begin with https, except on a local platform.
+<url>/v1/identity-checks` takes `{"name", "id_number"}`, and responds with `{"result": "match" | "no-match"}`. When its
+rate limit is exceeded, it responds with 429 with `Retry-After`. The URL must begin with https, except on a local
+platform.
 
 For people without an ID number, the request contains `{"name", "document": {"kind", "number"}}` instead, and for a
-passport also its `country`. A register that does not have such documents answers 400 or 422.
+passport also its `country`. A register that does not have such documents responds with 400 or 422.
 """
 
 from __future__ import annotations
@@ -36,8 +37,8 @@ _LONGEST_PAUSE_SECONDS = 60
 
 
 class Outcome(StrEnum):
-    """What the population register has answered, or why there is no answer. `limited` means that it was asked too
-    often, and `not-kept` that it has no documents of this kind."""
+    """What the population register has answered, or why there is no answer. `limited` means that its rate limit was
+    exceeded, and `not-kept` that it has no documents of this kind."""
 
     MATCH = "match"
     NO_MATCH = "no-match"
@@ -47,8 +48,8 @@ class Outcome(StrEnum):
 
 
 class Registry:
-    """A client for the population register. If the register says that it is asked too often, it gets no more questions
-    for a while. `now` is a clock in seconds that never goes back."""
+    """A client for the population register. If the register's rate limit is exceeded, the client backs off for a while.
+    `now` is a monotonic clock in seconds."""
 
     def __init__(
         self, http: httpx2.Client, client_id: str, secret: str, now: Callable[[], float] = time.monotonic
@@ -61,7 +62,7 @@ class Registry:
 
     def check(self, name: str, number: str, kind: str = ID_NUMBER) -> Outcome:
         """Ask the population register whether this document belongs to this name. Do not call this in a transaction. It
-        may need two answers from the register, and waits up to five seconds for each."""
+        may need two responses from the register, and waits up to five seconds for each."""
         if self._now() < self._resting_until:
             return Outcome.LIMITED
         try:

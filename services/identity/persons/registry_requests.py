@@ -1,8 +1,8 @@
-"""Lets another process ask the population register. If `identity` waited for a slow register itself, ten people who
-check their identity would stop every sign-in.
+"""Encrypted requests and responses, with which another process queries the population register. If `identity` blocked
+on a slow register itself, ten people who check their identity would stop every sign-in.
 
-`identity` encrypts a question. The gateway takes it to the process `logout-identity`, and brings the encrypted answer
-back. The gateway can neither read nor forge them. The question also says how the register is reached, so the other
+`identity` encrypts a request. The gateway takes it to the process `logout-identity`, and brings the encrypted response
+back. The gateway can neither read nor forge them. The request also says how the register is reached, so the other
 process needs no settings.
 """
 
@@ -24,8 +24,8 @@ LIFETIME = timedelta(minutes=2)
 _QUESTIONS, _ANSWERS = "registry-questions", "registry-answers"
 
 Asked = dict[str, str | None]
-"""What a gateway brings back: the `question` that it got, and the `answer` to it, or None if there is none. It is empty
-if the gateway can ask, but has not asked yet."""
+"""What a gateway brings back (the RPC parameter `asked`): the request that it got (`question`), and the response
+(`answer`), or None if there is none. It is empty if the gateway can forward a request, but has not done so yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,8 +48,8 @@ class Access:
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """Does this identity document belong to this name? `about` is what `identity` must still know when the answer
-    comes."""
+    """A request to check whether this identity document belongs to this name. `about` is the context that `identity`
+    needs when the response comes."""
 
     name: str
     kind: str
@@ -62,7 +62,7 @@ def close_question(keys: Keys, access: Access, question: Question, now: datetime
 
 
 def open_question(keys: Keys, sealed: str, now: datetime) -> tuple[Access, Question] | None:
-    """Decrypt a question, and return it together with how the register is reached. Return None unless `identity` has
+    """Decrypt a request, and return it together with how the register is reached. Return None unless `identity` has
     encrypted it a moment ago."""
     said = _open(keys, _QUESTIONS, sealed)
     if said is None or not now - LIFETIME < datetime.fromisoformat(said.pop("at")) < now + LIFETIME:
@@ -75,7 +75,7 @@ def close_answer(keys: Keys, question: str, outcome: Outcome) -> str:
 
 
 def outcome_of(keys: Keys, asked: Asked) -> Outcome:
-    """Return what the register has answered to this question. Without an answer, it is unavailable."""
+    """Return the register's outcome for this request. Without a response, it is unavailable."""
     said = _open(keys, _ANSWERS, asked.get("answer") or "")
     return Outcome(said["outcome"]) if said and said["question"] == asked["question"] else Outcome.UNAVAILABLE
 

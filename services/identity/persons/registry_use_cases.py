@@ -1,5 +1,5 @@
-"""Use cases that need the population register. The gateway asks the register (`registry_questions`), so each of them is
-called twice: first it returns the `question`, and then, with the answer, the result."""
+"""Use cases that need the population register. The gateway asks the register (`registry_requests`), so each of them is
+called twice: first it returns the encrypted request (`question`), and then, with the response, the result."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ from services.identity.transaction import Call
 def check_registry(
     call: Call, settings: IdentitySettings, said: str | None, asked: Asked, name: str | None = None
 ) -> dict[str, Any]:
-    """Check the caller's identity document with the population register. `said` and `name` are its number and the name
-    on it, if the person has typed them now."""
+    """Check the caller's identity document with the population register. `id_number` and `name` are its number and the
+    name on it, if the person has typed them now."""
     if asked:
         question = _brought(call, asked)
         with call.transaction() as tx:
@@ -54,7 +54,7 @@ def register_at_counter(
 
 
 def _brought(call: Call, asked: Asked) -> Question:
-    """Return the question that the gateway has brought back. Raise `ServiceUnavailable` if it took too long."""
+    """Return the request that the gateway has brought back. Raise `ServiceUnavailable` if it took too long."""
     opened = open_question(call.keys, asked["question"] or "", call.now)
     if opened is None:
         raise ServiceUnavailable("registry")

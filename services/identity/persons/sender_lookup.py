@@ -19,7 +19,7 @@ CHANNELS = (SMS, WECHAT)
 def find_sender(tx: Transaction, channel: str, address: str) -> str | None:
     """Return the permanent id of the account that has confirmed this phone number or added this WeChat chat, or None.
 
-    Raise `NotPermitted` unless the caller is a program that may read contacts.
+    Raise `NotPermitted` unless the caller is a machine client that may read contacts.
     """
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:

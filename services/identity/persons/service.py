@@ -1,4 +1,4 @@
-"""The remote calls with which people register, have their identity checked, see and change their own data, and close
+"""The RPC methods with which people register, have their identity checked, see and change their own data, and close
 their account."""
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ from services.identity.rate_limits.domain import PASSWORD_AGAIN
 from services.identity.settings import IdentitySettings
 
 _PLAIN_MAILS = 500
-"""How many email addresses that an earlier release stored as normal text are encrypted at a time."""
+"""How many email addresses that an earlier release stored as plaintext are encrypted at a time."""
 
 
 class PersonEntrypoints(IdentityBase):
@@ -49,8 +49,8 @@ class PersonEntrypoints(IdentityBase):
 
     @rpc
     def register_person(self, secret: str, said: dict[str, str]) -> str:
-        """Create the account of a person who registers, and return its user name. With this name and the password that
-        the person has just entered, the gateway signs them in."""
+        """Create the account of a person who registers, and return its user name. `said` has the details that they
+        entered. With this name and the password that the person has just entered, the gateway signs them in."""
         return registration.finish_registration(self._call(), secret, said).username
 
     check_registration = rpc_with_call(registration.check_details)
@@ -69,7 +69,7 @@ class PersonEntrypoints(IdentityBase):
         self, id_number: str | None = None, asked: Asked | None = None, name: str | None = None
     ) -> dict[str, Any]:
         if asked is None:
-            # a gateway of the former release cannot take the question to the register
+            # a gateway of the previous release cannot forward the request to the register
             return assurance_levels.check_registry(self._call(), _registry(self.settings), id_number)
         return registry_use_cases.check_registry(self._call(), self.settings, id_number, asked, name)
 
@@ -91,8 +91,8 @@ class PersonEntrypoints(IdentityBase):
 
     @rpc
     def list_known_facts(self, actors: list[dict[str, Any]]) -> list[dict[str, Any] | None]:
-        """Return what `get_known_facts` returns, for several callers at once. The gateway collects requests that come
-        at the same moment."""
+        """Return what `get_known_facts` returns, for several callers at once. The gateway batches requests that come at
+        the same moment."""
         with self._transaction() as tx:
             return prefill_facts.list_known_facts(tx, [Actor.from_dict(actor) for actor in actors])
 
@@ -119,13 +119,13 @@ class PersonEntrypoints(IdentityBase):
 
     @timer(interval=60)
     def seal_plain_mails(self) -> None:
-        """Encrypt email addresses that an earlier release stored as normal text. When none are left, this takes almost
-        no time."""
+        """Encrypt email addresses that an earlier release stored as plaintext. When none are left, this takes almost no
+        time."""
         with self._transaction() as tx:
             persons.seal_plain_mails(tx.session, tx.keys.vault, _PLAIN_MAILS)
 
 
-# keep one client of the population register for the whole process, with its token and connections. A service object
+# cache one client of the population register for the whole process, with its token and connections. A service object
 # exists only for one call
 @cache
 def _registry(settings: IdentitySettings) -> Registry:

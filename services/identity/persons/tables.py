@@ -1,4 +1,4 @@
-"""The tables of unfinished registrations, of questions to the population register, and of messages to people whose
+"""The tables of unfinished registrations, of requests to the population register, and of messages to people whose
 address somebody else has entered."""
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ registrations = Table(
     "registrations",
     metadata,
     Column("secret_hash", Text, primary_key=True),
-    Column("addresses", LargeBinary, nullable=False),  # phone and mail, sealed
+    Column("addresses", LargeBinary, nullable=False),  # phone, mail; encrypted
     Column("locale", Text, nullable=False),
     Column("challenges", JSONB, nullable=False),  # kind -> the one-time code's challenge
     Column("proved", Words, nullable=False),  # kinds
     Column("expires_at", Moment, nullable=False, index=True),
 )
 
-# a question to the population register. The row is added before the register is asked
+# a request to the population register. The row is added before the register is asked
 registry_checks = Table(
     "registry_checks",
     metadata,
@@ -30,7 +30,8 @@ registry_checks = Table(
     Column("outcome", Text),
 )
 
-# when a person was last told that somebody else has entered their number or address. They are told once a day at most
+# when a person was last notified that somebody else has entered their number or address. They are notified once a day
+# at most
 claim_notices = Table(
     "claim_notices",
     metadata,

@@ -8,6 +8,6 @@ from services.identity.transaction import Transaction
 
 
 def choose_text_size(tx: Transaction, is_large: bool) -> None:
-    """Save whether the caller wants larger text on the pages. Raise `NotPermitted` for programs, and for people who act
-    for somebody else."""
+    """Save whether the caller wants larger text on the pages. Raise `NotPermitted` for machine clients, and for people
+    who act for somebody else."""
     store.set_large_text(tx.session, require_person(tx).subject, is_large=bool(is_large))

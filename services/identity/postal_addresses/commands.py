@@ -30,8 +30,8 @@ def get_address(tx: Transaction) -> dict[str, str] | None:
 
 
 def set_address(tx: Transaction, said: object) -> None:
-    """Save a new postal address for the person for whom the call is made. Raise `InvalidInput`, or the same errors as
-    `get_address`."""
+    """Save a new postal address (`said`, as it was entered) for the person for whom the call is made. Raise
+    `InvalidInput`, or the same errors as `get_address`."""
     subject = require_hand(tx.actor)
     address = read_address(said)
     if identity_store.get_account(tx.session, subject) is None:
@@ -65,8 +65,8 @@ def list_for_letters(tx: Transaction, subjects: list[str], printer: Printer) -> 
     """Return the postal addresses of these people, by account, for letters that an officer (`printer`) prints now.
     People without one are left out.
 
-    The access log of each person names this officer, not the program that makes the call. Raise `NotPermitted` unless
-    the caller is a program that may read contacts.
+    The access log of each person names this officer, not the client that makes the call. Raise `NotPermitted` unless
+    the caller is a machine client that may read contacts.
     """
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:

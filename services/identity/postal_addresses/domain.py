@@ -1,4 +1,4 @@
-"""The rules for postal addresses: which parts they have, and what each part can contain."""
+"""The validation of postal addresses: which parts they have, and what each part can contain."""
 
 from __future__ import annotations
 
@@ -78,8 +78,8 @@ def require_hand(actor: Actor) -> str:
     """Return the account whose postal address the caller may use. This is their own, or that of the citizen whom a
     clerk serves at a counter.
 
-    Raise `NotPermitted` for programs, for people who act for somebody else outside of a counter, and if the citizen has
-    only sent a written authority.
+    Raise `NotPermitted` for machine clients, for people who act for somebody else outside of a counter, and if the
+    citizen has only sent a written authority.
     """
     is_clerk = actor.act is not None and actor.channel == "hall"
     is_stranger = (actor.act is not None and not is_clerk) or actor.is_absent

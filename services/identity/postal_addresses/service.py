@@ -1,4 +1,4 @@
-"""The remote calls to read and change postal addresses."""
+"""The RPC methods to read and change postal addresses."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The table of postal addresses. They are encrypted."""
+"""The table of postal addresses. They are encrypted (column `sealed`)."""
 
 from __future__ import annotations
 

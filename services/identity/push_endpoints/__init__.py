@@ -1,1 +1,2 @@
-"""Endpoints: the browsers (web push) and WeChat chats in which a person gets notices, besides email and phone."""
+"""Push endpoints: the browsers (Web Push) and WeChat chats in which a person gets notifications, besides email and
+phone."""

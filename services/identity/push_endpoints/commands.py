@@ -1,4 +1,5 @@
-"""Lists and removes the browsers and chats in which a person gets notices, and returns their addresses."""
+"""Lists and removes push endpoints, the browsers and chats in which a person gets notifications, and returns their
+delivery addresses."""
 
 from __future__ import annotations
 
@@ -19,17 +20,18 @@ _MOST_GONE = 500
 
 
 def remove_endpoint(tx: Transaction, endpoint: str) -> None:
-    """Stop notices in one browser or chat. Do nothing if its id is unknown.
+    """Stop notifications in one browser or chat. Do nothing if its id is unknown.
 
     The person need not be signed in. Only their own browsers know the id, which is secret, so they can also stop
-    notices in a browser whose session has expired.
+    notifications in a browser whose session has expired.
     """
     if is_text(endpoint):
         store.remove(tx.session, [endpoint])
 
 
 def list_endpoints(tx: Transaction) -> list[dict[str, Any]]:
-    """Return the browsers and chats in which the caller gets notices, the newest first, without their addresses."""
+    """Return the browsers and chats in which the caller gets notifications, the newest first, without their
+    addresses."""
     actor = tx.actor
     if not actor.subject or actor.act is not None:
         raise NotPermitted("list_endpoints")
@@ -45,9 +47,9 @@ def list_endpoints(tx: Transaction) -> list[dict[str, Any]]:
 
 
 def remove_gone_endpoints(tx: Transaction, endpoints: list[str]) -> None:
-    """Remove browsers and chats that no longer exist, as the servers for their notices have answered.
+    """Remove browsers and chats that no longer exist, as their push services have reported.
 
-    Raise `NotPermitted` unless the caller is a program that may read contacts.
+    Raise `NotPermitted` unless the caller is a machine client that may read contacts.
     """
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
@@ -58,8 +60,8 @@ def remove_gone_endpoints(tx: Transaction, endpoints: list[str]) -> None:
 
 
 def addresses_of(tx: Transaction, subjects: Collection[str]) -> tuple[Mapping[str, str], Mapping[str, str]]:
-    """Return two maps from account ids to the addresses for notices. The first has the push subscriptions of the
-    person's browsers, as JSON text with the `id` of each. The second has their OpenID at WeChat.
+    """Return two maps from account ids to delivery addresses. The first has the push subscriptions of the person's
+    browsers, as JSON text with the `id` of each. The second has their OpenID at WeChat.
 
     Accounts without such an address are left out.
     """

@@ -1,5 +1,5 @@
-"""The rules for endpoints, the browsers and chats in which a person gets notices: which kinds there are, how many an
-account can have, and what a valid address is."""
+"""The rules for push endpoints, the browsers and chats in which a person gets notifications: which kinds there are, how
+many an account can have, and what a valid address is."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ WECHAT = "wechat"
 CHANNELS = (PUSH, WECHAT)
 
 MOST = 20
-"""How many browsers, and how many chats, an account can have for notices. If there are more, the oldest are removed,
-because people no longer use some of their old browsers."""
+"""How many browsers, and how many chats, an account can have for notifications. If there are more, the oldest are
+removed, because people no longer use some of their old browsers."""
 
 _AUTH_BYTES = 16
 _OPENID = re.compile(r"[A-Za-z0-9_-]{10,64}")
@@ -36,8 +36,8 @@ def wechat_address(said: object) -> dict[str, Any]:
 
 
 def push_address(said: object) -> dict[str, Any]:
-    """Check the address for notices in a browser, and return the fields that are needed. It is the browser's push
-    subscription (Push API, `PushSubscriptionJSON`).
+    """Check a Web Push address, and return the fields that are needed. It is the browser's push subscription (Push API,
+    `PushSubscriptionJSON`).
 
     Raise `InvalidInput` if a field is missing or wrong. The URL in it is not checked here.
     """

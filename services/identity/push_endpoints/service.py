@@ -1,4 +1,4 @@
-"""The remote calls to list and remove the browsers and chats in which a person gets notices."""
+"""The RPC methods to list and remove push endpoints, the browsers and chats in which a person gets notifications."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Loads and saves endpoints, the browsers and chats in which a person gets notices."""
+"""Loads and saves push endpoints, the browsers and chats in which a person gets notifications."""
 
 from __future__ import annotations
 
@@ -26,33 +26,34 @@ def hold_session(session: Session, sid: str) -> bool:
 
 
 def save(session: Session, row: dict[str, Any]) -> None:
-    """Save a browser or chat for notices. If its address is already known, it belongs to this account from now on,
-    because the person who adds it last uses the browser. Two tabs may add it at the same time."""
+    """Save a push endpoint. If its address is already known, it belongs to this account from now on, because the person
+    who adds it last uses the browser. Two tabs may add it at the same time."""
     added = insert(endpoints).values(row)
     session.execute(added.on_conflict_do_update(index_elements=["channel", "address_hash"], set_=row))
 
 
 def remove_older(session: Session, subject: str, channel: str, most: int) -> None:
-    """Remove the account's oldest browsers or chats for notices, so that only the newest `most` are left."""
+    """Remove the account's oldest push endpoints, so that only the newest `limit` are left."""
     older = select(_ROW.id).where(_ROW.subject == subject, _ROW.channel == channel)
     unwanted = older.order_by(_ROW.added_at.desc(), _ROW.id).offset(most)
     session.execute(delete(endpoints).where(_ROW.id.in_(unwanted.scalar_subquery())))
 
 
 def list_of(session: Session, subjects: Collection[str]) -> Sequence[Any]:
-    """Return the browsers and chats in which these accounts get notices, the newest first."""
+    """Return the browsers and chats in which these accounts get notifications, the newest first."""
     found = select(endpoints).where(_ROW.subject.in_(subjects))
     return session.execute(found.order_by(_ROW.added_at.desc(), _ROW.id)).all()
 
 
 def find_subject(session: Session, channel: str, address_hash: str) -> str | None:
-    """Return the account that gets notices at this address, or None."""
+    """Return the account that gets notifications at this address, or None."""
     held = (_ROW.channel == channel, _ROW.address_hash == address_hash)
     return session.execute(select(_ROW.subject).where(*held)).scalar_one_or_none()
 
 
 def move(session: Session, endpoint: str, subject: str, sid: str) -> bool:
-    """Connect a browser for notices with the person's new session. Return False if the person has no such browser."""
+    """Connect a browser's push endpoint with the person's new session. Return False if the person has no such
+    browser."""
     moved = update(endpoints).where(_ROW.id == endpoint, _ROW.subject == subject).values(sid=sid)
     return session.execute(moved.returning(_ROW.id)).first() is not None
 
@@ -72,7 +73,7 @@ def remove_of_sessions(session: Session, sids: Collection[str]) -> None:
 
 
 def remove_others(session: Session, subject: str, except_for: str | None) -> None:
-    """Remove the browsers in which the account gets notices, except the one with the session `except_for`. Chats stay,
-    because they belong to no session."""
+    """Remove the browsers in which the account gets notifications, except the one with the session `except_for`. Chats
+    stay, because they belong to no session."""
     others = (_ROW.subject == subject, _ROW.sid != OF_NO_SESSION, _ROW.sid.is_distinct_from(except_for))
     session.execute(delete(endpoints).where(*others))

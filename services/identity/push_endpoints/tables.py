@@ -1,4 +1,5 @@
-"""The table of endpoints, the browsers and chats in which a person gets notices. Their addresses are encrypted."""
+"""The table of push endpoints, the browsers and chats in which a person gets notifications. Their addresses are
+encrypted (column `sealed`)."""
 
 from __future__ import annotations
 

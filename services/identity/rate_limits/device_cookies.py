@@ -1,7 +1,7 @@
-"""Remembers in a cookie which accounts have signed in with a browser.
+"""Device cookies, against account lockout: a cookie remembers which accounts have signed in with a browser.
 
-The cookie gives no access. If strangers have used up the tries of an account, its owner can still try a password in
-such a browser.
+The cookie gives no access. If strangers have exhausted the rate limit of an account, its owner can still try a password
+in such a browser.
 """
 
 from __future__ import annotations

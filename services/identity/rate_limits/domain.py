@@ -1,5 +1,5 @@
-"""Says how often each thing may be tried, such as a password. `chassis.db.rate_limits` explains what a `Rule` means and
-what is stored for it."""
+"""The rate limit rules: how often each thing may be tried, such as a password. `chassis.db.rate_limits` explains what a
+`Rule` means and what is stored for it."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ accounts together. All kiosks of a hall have the same IP address."""
 
 KNOWLEDGE_OF_ALL = Rule("knowledge-of-all", 1_000, timedelta(seconds=10))
 """The limit for wrong answers to the question how a person's ID number ends, for all kiosks and accounts together. Each
-account has only five tries, so only somebody who reads the text messages of many people can reach this limit. After
+account has only five attempts, so only somebody who reads the text messages of many people can reach this limit. After
 that, people must sign in to a kiosk with a QR code."""
 
 PASSWORD_AGAIN = Rule("password-again", 10, timedelta(minutes=2))
@@ -53,11 +53,11 @@ PASSKEY_ADDRESS = Rule("passkey-address", 300, timedelta(seconds=1))
 address."""
 
 CLIENT = Rule("client", 20, timedelta(minutes=1))
-"""The limit for failed authentications of one client from one IP address. Each address has its own count, so nobody can
-lock the client out from another address."""
+"""The limit for failed authentications of one client from one IP address. Each IP address has its own count, so nobody
+can lock the client out from another one."""
 
 PROTOCOL_ADDRESS = Rule("protocol-address", 300, timedelta(seconds=1))
-"""The limit for refused requests from one IP address at the OAuth endpoints for programs."""
+"""The limit for refused requests from one IP address at the OAuth endpoints for clients."""
 
 CODES_ADDRESS = Rule("codes-address", 500, timedelta(seconds=30))
 """The limit for one-time codes that were requested from one IP address and that nobody has entered, for all people
@@ -71,7 +71,7 @@ RECOVERY_ADDRESS = Rule("recovery-address", 50, timedelta(minutes=3))
 """The limit for wrong codes from one IP address, for recovering accounts and for answering security notices."""
 
 RECOVERY_ACCOUNT = Rule("recovery-account", 5, timedelta(hours=1))
-"""The limit for tries to recover one account, by the name that was typed in."""
+"""The limit for attempts to recover one account, by the name that was typed in."""
 
 RECOVERY_COUNTER = Rule("recovery-counter", 10, timedelta(minutes=20))
 """The limit for accounts that one clerk recovers at the counter. A clerk cannot serve more people, and cannot take over

@@ -1,5 +1,5 @@
-"""Counts tries, for example to enter a password, for an account, an IP address or a client. Raises an error if there
-were too many."""
+"""Enforces rate limits: counts attempts, for example to enter a password, for an account, an IP address or a client.
+Raises an error if there were too many."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.identity.transaction import Transaction
 
 
 def require_tries(tx: Transaction, buckets: Iterable[Bucket]) -> None:
-    """Count one try in each of these buckets, or raise `TooManyAttempts` if there were too many in one of them. A
+    """Count one attempt in each of these buckets, or raise `TooManyAttempts` if there were too many in one of them. A
     bucket is the count for one account, IP address or client.
 
     Call this before looking up the account or client that was named. So the error does not show whether it exists.
@@ -29,6 +29,6 @@ def too_many(refused: Iterable[Rule]) -> TooManyAttempts:
 
 
 def count(refused: Iterable[Rule]) -> None:
-    """Count in the metrics which limits were reached."""
+    """Count in the metrics which rate limits were reached."""
     for rule in refused:
         rate_limits.reached.labels(rule.name).inc()

@@ -1,4 +1,4 @@
-"""Loads and changes buckets, the rows that count how often something was tried. `limits.domain` has the limits."""
+"""Loads and changes rate limit buckets, the rows that count attempts. `rate_limits.domain` has the rules."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _FIND = Prepared(
 
 
 def spent(session: Session, buckets: Iterable[Bucket], now: datetime) -> frozenset[Rule]:
-    """Return the limits that are reached in these buckets, the counts of tries. This does not count as a try."""
+    """Return the rate limits that are exhausted in these buckets. This does not count as an attempt."""
     asked = list(buckets)
     keys = {"rules": [bucket.rule.name for bucket in asked], "keys": [bucket.key_hash for bucket in asked], "now": now}
     rows = _FIND.execute(session, keys) if asked else ()

@@ -1,4 +1,4 @@
-"""Notices that tell the owner of an account when a security setting has changed, such as the password.
+"""Security notices, which notify the owner of an account when a security setting has changed, such as the password.
 
 Every function that changes such a setting calls `commands.note_change` in the same transaction. So there is no change
 without a notice, and no notice without a change. The function need not know to which addresses the notice goes, or what

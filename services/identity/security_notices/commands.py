@@ -1,5 +1,5 @@
-"""Adds the notices that tell the owner of an account on every channel that the password, a second factor or an address
-has changed.
+"""Adds the security notices that notify the owner of an account on every channel that the password, a second factor or
+an address has changed.
 
 A notice is added in the transaction of the change. The addresses are not decrypted here, because the service `notify`
 asks for them when it sends the notice.
@@ -38,11 +38,11 @@ def note_change(
     """Add a notice that a security setting of the account has changed, and return the notice's id. The account stays
     locked until the transaction ends.
 
-    `change` is a word from `contracts.security`. If an address has changed, `former` is its row from before the change,
-    because the old address gets the notice, too. `displaced` are such rows of addresses that the account has lost in a
-    dispute (see the module `disputes`), the newest first. For each kind of address, the newest gets all notices from
-    then on. The oldest gets only this notice, because a thief may have changed the address again before the dispute.
-    `language` is the new language of the account, if the change has brought one.
+    `change` is a word from `contracts.security`. If an address has changed, `previous` is its row from before the
+    change, because the old address gets the notice, too. `displaced` are such rows of addresses that the account has
+    lost in a dispute (see the module `disputes`), the newest first. For each kind of address, the newest gets all
+    notices from then on. The oldest gets only this notice, because a thief may have changed the address again before
+    the dispute. `language` is the new language of the account, if the change has brought one.
     """
     session = tx.session
     lifetime = disputes.LONGEST if change == security.REFUSED else LIFETIME
@@ -84,8 +84,8 @@ def _add(session: Session, subject: str, change: str, more: dict[str, Any]) -> s
 
 
 def _worthwhile(change: str, ways: list[str]) -> list[str]:
-    """Return the ways in which a notice is sent. The text message is left out if the owner does not need it, because a
-    phone number can only get a few messages a day, and one-time codes need them.
+    """Return the channels in which a notice is sent. The text message is left out if the owner does not need it,
+    because a phone number can only get a few messages a day, and one-time codes need them.
 
     After a sign-in at a kiosk, the same phone has just received a code. And a notice about a new browser is enough by
     email, if the owner has an email address.

@@ -1,5 +1,5 @@
-"""Disputes about whose account it is. An honest owner and a thief can both answer "this was not me", for example when
-one of them has the old phone and the other one the new phone.
+"""Disputes about the ownership of an account. An honest owner and a thief can both answer "this was not me", for
+example when one of them has the old phone and the other one the new phone.
 
 Nobody can tell them apart by their messages. So both keep getting notices, a recovery of the account takes long, and
 both can stop it. In the end, the identity card decides. A dispute is not stored: it is derived from the notices that

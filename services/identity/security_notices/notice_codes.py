@@ -1,4 +1,4 @@
-"""Finds the security notice that contains a code. Wrong codes are counted for the caller's IP address."""
+"""Finds the security notice that contains a code. Wrong codes are rate-limited by the caller's IP address."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Returns security notices that must be sent. Only the program that sends them may read them."""
+"""Returns security notices that must be sent. Only the client that sends them may read them."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str,
     """Return what is needed to send these security notices, by id: `change`, `at`, `addresses` (by the kind of
     message), `code` or None, `locale` and `name`.
 
-    If a notice is missing from the answer, it need not be sent any more. The same call can be repeated and returns the
-    same codes. Raise `NotPermitted`, `InvalidInput`.
+    If a notice is missing from the result, it need not be sent any more. The call is idempotent and returns the same
+    codes. Raise `NotPermitted`, `InvalidInput`.
     """
     session = tx.session
     require_sender(tx.actor, "get_security_notices")

@@ -1,4 +1,4 @@
-"""The remote call with which the service `notify` reads the security notices that it must send."""
+"""The RPC method with which the service `notify` reads the security notices that it must send."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Loads and saves the notices that tell people about changed security settings."""
+"""Loads and saves security notices, which notify people of changed security settings."""
 
 from __future__ import annotations
 
@@ -62,13 +62,13 @@ def copy_address(session: Session, notice: str, subject: str, kind: str) -> None
 
 def copy_addresses(session: Session, notice: str, subject: str, now: datetime) -> list[str]:
     """Copy all addresses of the account to a security notice, also those that it has lost in a dispute (see the module
-    `disputes`). They stay encrypted. Return the ways in which the notice can be sent."""
+    `disputes`). They stay encrypted. Return the channels in which the notice can be sent."""
     copied = session.execute(_COPY, {"notice": notice, "subject": subject, "refused": security.REFUSED, "now": now})
     return [way_of(row) for row in copied]
 
 
 def way_of(address: Any) -> str:
-    """Return the way in which a notice is sent to this address, such as `sms` or `mail-former`."""
+    """Return the channel in which a notice is sent to this address, such as `sms` or `mail-former`."""
     which = security.FORMER if address.is_former else security.DISPLACED if address.is_displaced else ""
     return f"{WAY_OF[address.kind]}-{which}".strip("-")
 
@@ -98,7 +98,7 @@ def put_back(session: Session, notice: Any) -> Any | None:
     """Give the account back the address that it had before the change in this notice. If it had none, remove the new
     one. Return the row of the address that the account loses by this, or None.
 
-    Do nothing if another person has confirmed the former address in the meantime.
+    Do nothing if another person has confirmed the previous address in the meantime.
     """
     kind = MOVED.get(notice.change)
     present = get_identifier(session, notice.subject, kind) if kind else None

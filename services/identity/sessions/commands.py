@@ -1,5 +1,5 @@
 """Begins and ends browser sessions. Everything that depends on a session, such as tokens, ends in the same transaction.
-After that, the clients are told (see the package `notices`)."""
+After that, the clients are notified (see the package `notices`)."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def begin(
     (`previous`) can use the session (session fixation).
 
     If the browser already has a session of the same person, it continues with the new secret, and clients need not be
-    told. If it has a session of another person, that one ends.
+    notified. If it has a session of another person, that one ends.
     """
     short = browser[:MAX_BROWSER] if browser else None
     before = hash_secret(previous) if previous is not None else None
@@ -74,7 +74,7 @@ def end_sessions(tx: Transaction, subject: str, *, except_for: str | None = None
     kept = hash_secret(except_for) if except_for is not None else None
     kept_sid = store.get_sid(tx.session, kept) if kept is not None else None
     _end(tx, store.take_all_of(tx.session, subject, kept), reason)
-    # also remove the browsers for notices whose sessions have already expired
+    # also remove the push endpoints whose sessions have already expired
     endpoint_store.remove_others(tx.session, subject, kept_sid)
     if reason.ends_all_access and except_for is None:
         # a client that somebody else has allowed could otherwise get new tokens without asking the owner
@@ -103,10 +103,10 @@ def end_app(tx: Transaction, subject: str, client_id: str) -> None:
 
 
 def end_apps_that_may_know_work(tx: Transaction, subject: str) -> None:
-    """End what a person has allowed the programs of others, because their roles have changed. The person has not agreed
-    to what these programs could do with the new ones, and is asked again.
+    """End what a person has allowed third-party clients, because their roles have changed. The person has not agreed to
+    what these clients could do with the new ones, and is asked again.
 
-    Programs that have registered themselves get no roles, so they keep their access.
+    Clients that have registered themselves get no roles, so they keep their access.
     """
     for client in store.list_apps(tx.session, subject):
         if may_know_work(client.id, client.channel):

@@ -1,5 +1,5 @@
-"""Shows people in which browsers they are signed in and which apps have access to their data, and lets them end
-this."""
+"""Session management for users: shows people in which browsers they are signed in and which apps have access to their
+data, and lets them end this."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
-"""Lets people get notices in a browser in which they are signed in, or in a WeChat chat.
+"""Push subscriptions: lets people get notifications in a browser in which they are signed in, or in a WeChat chat.
 
-Notices in a browser continue after the session has expired, because people want news of a case for weeks but are signed
-in for hours. They stop when the person signs out in this browser. So each new session there takes over the notices of
-the last one.
+Notifications in a browser continue after the session has expired, because people want updates on a case for weeks but
+are signed in for hours. They stop when the person signs out in this browser. So each new session there takes over the
+subscription of the last one.
 
 A WeChat chat belongs to no session. It stays until the person removes it or closes the account.
 """
@@ -27,8 +27,8 @@ from services.identity.transaction import Transaction
 
 
 def add_endpoint(tx: Transaction, secret: str, channel: str, address: object, browser: str | None) -> str:
-    """Let the person get notices in the browser that has the session `secret`, or in a WeChat chat. Return the id of
-    this browser or chat. If the person has too many, the oldest one is removed.
+    """Let the person get notifications in the browser that has the session `secret`, or in a WeChat chat. Return the id
+    of this browser or chat. If the person has too many, the oldest one is removed.
 
     Raise `InvalidInput`, `SessionEnded`, or `NotPermitted` if the caller acts for another person.
     """
@@ -62,14 +62,14 @@ def add_endpoint(tx: Transaction, secret: str, channel: str, address: object, br
     store.save(tx.session, row)
     store.remove_older(tx.session, subject, channel, MOST)
     if is_new_chat:
-        # a chat stays when sessions end. So the owner must hear of it if somebody else has added it
+        # a chat stays when sessions end. So the owner must be notified if somebody else has added it
         note_change(tx, subject, security.CHAT_ADDED)
     return endpoint
 
 
 def _require_possible(url: str) -> None:
-    """Raise `InvalidInput` if notices cannot be sent to this URL. That its host is a public one is checked by the
-    gateway, and again each time when a notice is sent."""
+    """Raise `InvalidInput` if notifications cannot be sent to this URL. That its host is a public one is checked by the
+    gateway, and again each time when one is sent."""
     try:
         ssrf_guard.parse(url)
     except ssrf_guard.UrlRefused as error:
@@ -77,9 +77,11 @@ def _require_possible(url: str) -> None:
 
 
 def keep_endpoint(tx: Transaction, secret: str, endpoint: str) -> bool:
-    """Let a browser continue to get notices after its user has signed in again. Return False if it no longer gets any.
+    """Let a browser continue to get notifications after its user has signed in again. Return False if it no longer gets
+    any.
 
-    If the notices there were for another person, they stop. Otherwise the present user would see that person's news.
+    If the notifications there were for another person, they stop. Otherwise the present user would see that person's
+    updates.
     """
     here = sessions.use_browser_session(tx.session, hash_secret(secret), tx.now)
     if here is None or here.sid is None or not is_text(endpoint):

@@ -1,5 +1,5 @@
-"""The remote calls for browser sessions. People can sign out, see and end their sessions, remove apps, and get notices
-in the browser."""
+"""The RPC methods for browser sessions. People can sign out, see and end their sessions, remove apps, and get push
+notifications in the browser."""
 
 from __future__ import annotations
 

@@ -57,7 +57,7 @@ _LOCK_BROWSER = Prepared.of("locked_browser_session", _BROWSER_WITH_ACCOUNT.with
 
 @dataclass(frozen=True, slots=True)
 class ClientSession:
-    """A client that has received tokens in a browser session. It must be told when the session ends."""
+    """A client that has received tokens in a browser session. It must be notified when the session ends."""
 
     sid: str
     client_id: str
@@ -103,7 +103,7 @@ def join(session: Session, sid: str, client_id: str, subject: str, now: datetime
     """Save that a client takes part in the session. Return False if the session has ended.
 
     If another transaction ends the session at the same time, it waits for this one. So it also finds this client, which
-    must be told.
+    must be notified.
     """
     client = {"sid": sid, "client_id": client_id, "subject": subject, "now": now}
     return _JOIN.execute(session, client).first() is not None
@@ -113,10 +113,9 @@ def get_sid(session: Session, secret_hash: str) -> str | None:
     return session.execute(select(_BROWSER.c.sid).where(_BROWSER.c.secret_hash == secret_hash)).scalar()
 
 
-# Functions that end sessions. Rows are always locked in this order, so that no two transactions wait for each other:
-# authorization codes, browser sessions, sessions of the platform's own pages, token families. A client that wants to
-# take part in a session locks the session first. So either the session ends later, or the client finds that it has
-# ended
+# Functions that end sessions. Rows are always locked in this order, to avoid deadlocks: authorization codes, browser
+# sessions, sessions of the platform's own pages, token families. A client that wants to take part in a session locks
+# the session first. So either the session ends later, or the client finds that it has ended
 
 
 def take_by_secret(session: Session, secret_hash: str) -> list[str]:
@@ -135,7 +134,7 @@ def take_all_of(session: Session, subject: str, except_for: str | None) -> list[
 
 
 def take_expired(session: Session, now: datetime, at_most: int) -> list[str]:
-    """Delete sessions that have expired, at most `at_most`, and return their ids (`sid`). Those that another process
+    """Delete sessions that have expired, at most `limit`, and return their ids (`sid`). Those that another process
     deletes at the same time are left out."""
     found = select(_BROWSER.c.secret_hash).where(is_over(now)).limit(at_most).with_for_update(skip_locked=True)
     return _take(session, _BROWSER.c.secret_hash.in_(found.scalar_subquery()))
@@ -212,7 +211,7 @@ def remove_consent(session: Session, subject: str, client_id: str) -> None:
 
 
 def list_apps(session: Session, subject: str) -> list[Any]:
-    """Return the clients of others that the person has allowed something, or that have tokens of the person. Each row
+    """Return the third-party clients that the person has allowed something, or that have tokens of the person. Each row
     has `id` and `channel`."""
     client, consent = tables.clients.c, tables.consents.c
     agreed = select(consent.client_id).where(consent.subject == subject)
@@ -222,8 +221,8 @@ def list_apps(session: Session, subject: str) -> list[Any]:
 
 
 def add_notices(session: Session, notices: list[dict[str, Any]]) -> None:
-    """Save logout notices, which tell clients that a session has ended. Those for clients that have not registered an
-    address for this are left out."""
+    """Save logout notices, which notify clients that a session has ended. Those for clients that have not registered a
+    back-channel logout URI are left out."""
     told = select(tables.clients.c.id).where(
         tables.clients.c.id.in_({notice["client_id"] for notice in notices}),
         tables.clients.c.backchannel_logout_uri.is_not(None),
@@ -235,8 +234,8 @@ def add_notices(session: Session, notices: list[dict[str, Any]]) -> None:
 
 
 def remove_notices(session: Session, before: datetime) -> list[str]:
-    """Delete logout notices that are older than `before`, and return the clients that were not told that a session has
-    ended."""
+    """Delete logout notices that are older than `before`, and return the clients that were not notified that a session
+    has ended."""
     removed = delete(logout_notices).where(logout_notices.c.created_at < before).returning(logout_notices.c.client_id)
     return list(session.execute(removed).scalars())
 

@@ -1,5 +1,5 @@
-"""The tables of clients that take part in browser sessions, and of clients that must still be told that a session has
-ended."""
+"""The tables of clients that take part in browser sessions, and of clients that must still be notified that a session
+has ended."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ client_sessions = Table(
     Column("began_at", Moment, nullable=False),
 )
 
-# each row is a notice that a client has not accepted yet, which tells it that a session has ended. Its token is signed
-# when it is sent
+# each row is a notice that a client has not accepted yet, which notifies it that a session has ended. Its token is
+# signed when it is sent
 logout_notices = Table(
     "logout_notices",
     metadata,

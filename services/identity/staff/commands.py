@@ -2,7 +2,7 @@
 transaction.
 
 The caller (`tx.actor`) is an operator with an account, or somebody at the command line, who is known by the login name
-there. The access log is used, because its hashes show that nobody has removed an entry
+there. The access log is used, because its hash chain shows that nobody has removed an entry
 (docs/develop/reasons/personal-data.md).
 """
 
@@ -54,7 +54,7 @@ def grant(
     """Give an account more roles, or another department or hall. Return its new post, which is all three together.
 
     If the person moves to another department, they lose the roles that they had before, and all their sessions and
-    tokens end. With a new role, programs of others must ask the person again whether they may use the account. An
+    tokens end. With a new role, third-party clients must ask the person again whether they may use the account. An
     operator who grants a paused role lifts the pause. `by_office` says that the change follows the person's groups.
     Raise `InvalidInput`, `NotFound`, or `NotPermitted` for the caller's own account.
     """
@@ -105,14 +105,15 @@ def resume(tx: Transaction, username: str) -> bool:
 
 
 def set_paused(tx: Transaction, member: Member, roles: Collection[str]) -> None:
-    """Pause these roles, and resume all others. Other services are not told, so the person's cases stay assigned."""
+    """Pause these roles, and resume all others. Other services are not notified, so the person's cases stay
+    assigned."""
     if set(roles) == set(member.paused_roles):
         return
     store.set_paused(tx.session, member.subject, roles)
     if set(roles) - set(member.paused_roles):
         sessions.end_sessions(tx, member.subject, reason=Reason.UPSTREAM_ENDED)
     else:
-        # a program that was allowed during the pause was not told that it would get the roles
+        # a client that was allowed during the pause has no consent for the roles
         sessions.end_apps_that_may_know_work(tx, member.subject)
     note_change(tx, member.subject, "paused" if roles else "resumed")
 
@@ -121,8 +122,8 @@ def disable(tx: Transaction, username: str) -> None:
     """Disable an account. Nobody can sign in to it, and every password is refused as if it were wrong. Its sessions and
     tokens end, and so do visits of citizens whom the person is serving.
 
-    If the account is already disabled, this only tells other services again that its owner has left. Raise `NotFound`,
-    or `NotPermitted` for the caller's own account.
+    If the account is already disabled, this only notifies other services again that its owner has left. Raise
+    `NotFound`, or `NotPermitted` for the caller's own account.
     """
     member = require_member(tx, username)
     _tell(tx, member.subject, Post(), has_left=True)
@@ -149,7 +150,8 @@ def reset_factors(tx: Transaction, username: str) -> None:
     """Remove the second factors of a person who has lost them. The operator must have checked who the person is.
 
     Staff must add a new factor at the next sign-in. Sessions and tokens end, because nobody knows who has the old
-    factor now. The owner is told on every channel. Raise `NotFound`, or `NotPermitted` for the caller's own account.
+    factor now. The owner is notified on every channel. Raise `NotFound`, or `NotPermitted` for the caller's own
+    account.
     """
     member = require_member(tx, username)
     had = [kind for kind in factors.get_factors(tx.session, member.subject).kinds if kind != RECOVERY]
@@ -201,7 +203,7 @@ def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Colle
 
 
 def _tell(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:
-    """Send an event that tells other services about a person's new post (roles, department and hall), because they
+    """Publish an event that notifies other services of a person's new post (roles, department and hall), because they
     assign work to staff. `has_left` means that the person's work must be given to others. For a disabled account, the
     post is empty."""
     event = StaffLeft if has_left else StaffAppointed

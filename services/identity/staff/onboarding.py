@@ -1,5 +1,5 @@
-"""Opens accounts for new members of staff. Nobody knows the first password. The new member sets their own with a link
-that works once."""
+"""Onboarding: creates accounts for new members of staff. Nobody knows the first password. The new member sets their own
+with a link that works once."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Checks who may change staff accounts on a page. This is an operator who has just signed in there, with two factors
-except on a local platform.
+"""Authorization of operators: checks who may change staff accounts on a page. This is an operator who has just signed
+in there, with two factors except on a local platform.
 
 So nobody can change staff accounts with a stolen access token, or in a browser that was left open. The person must be
 an operator now. It is not enough that they were one when their token was issued.
@@ -27,7 +27,7 @@ def require_present_operator(tx: Transaction, secret: str) -> None:
 
 def require_fresh_operator(tx: Transaction, secret: str, *, counted: bool = False) -> None:
     """Raise an error unless the caller is an operator who has just signed in, and so may change staff accounts. With
-    `counted`, this counts as a change, because there is a limit.
+    `counted`, this counts as a change, because there is a rate limit.
 
     The errors are `NotPermitted`, `SessionEnded`, `SignInTooOld` and `TooManyAttempts`.
     """

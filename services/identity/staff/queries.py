@@ -51,11 +51,11 @@ def list_page(
 
 
 def list_working(tx: Transaction, role: str, department: str | None) -> list[dict[str, str | None]]:
-    """Return everybody who works in this role, so that programs can send them messages. Each entry has the account
+    """Return everybody who works in this role, so that clients can send them messages. Each entry has the account
     (`subject`) and the `hall`.
 
     With `department`, only people who work there are returned. Raise `InvalidInput` for an unknown role. Raise
-    `NotPermitted` unless the caller is a program that may read contacts.
+    `NotPermitted` unless the caller is a machine client that may read contacts.
     """
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:

@@ -1,4 +1,5 @@
-"""The rules by which the groups of an office give its people roles here. An operator writes them as a file."""
+"""Group-to-role mapping: the rules by which the groups of an office give its people roles here. An operator writes them
+as a file."""
 
 from __future__ import annotations
 
@@ -25,7 +26,7 @@ class Rules:
     """The roles, department and hall that each group of an upstream gives to its members. The first group that names a
     department or a hall decides.
 
-    `vouches` is the operator's word that everybody signs in at the upstream with two factors.
+    `vouches` is the operator's assurance that everybody signs in at the upstream with two factors.
     """
 
     posts: tuple[tuple[str, Post], ...]

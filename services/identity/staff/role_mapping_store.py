@@ -1,4 +1,4 @@
-"""Loads and saves the rules by which offices give roles, and which people have got their roles from an office."""
+"""Loads and saves the group-to-role mappings of offices, and which people have got their roles from an office."""
 
 from __future__ import annotations
 
@@ -123,11 +123,11 @@ def remove_given(session: Session, subject: str) -> None:
     session.execute(delete(office_posts).where(_POST.subject == subject))
 
 
-# Tokens with which an upstream without a list is asked for a person
+# Refresh tokens (`renewal`), with which an upstream without a list is asked about a person
 
 
 def note_sign_in(session: Session, subject: str, sealed: bytes | None, error: str | None) -> None:
-    """Note that the person has signed in at the upstream, and save their new token. If none came, the previous one
+    """Record that the person has signed in at the upstream, and save their new token. If none came, the previous one
     stays unless it was refused, so that nobody escapes the checks by signing in."""
     renewal = sealed or case((_POST.refused_at.is_(None), _POST.renewal))
     values = {"renewal": renewal, "refused_at": None, "sign_out_hint": None, "check_error": error}
@@ -135,7 +135,7 @@ def note_sign_in(session: Session, subject: str, sealed: bytes | None, error: st
 
 
 def replace_renewal(session: Session, subject: str, previous: bytes, **values: bytes | str | None) -> None:
-    """Save what a refresh has returned, unless the person has signed in or removed the link meanwhile."""
+    """Save what a refresh has returned, unless the person has signed in or removed the link in the meantime."""
     session.execute(update(office_posts).where(_POST.subject == subject, _POST.renewal == previous).values(values))
 
 
@@ -168,8 +168,8 @@ def note_errors(session: Session, errors: Mapping[str, str]) -> None:
 
 
 def note_refused(session: Session, subject: str, renewal: bytes, now: datetime) -> None:
-    """Note that the upstream no longer accepts this token. If the person has signed in meanwhile, they have another
-    one."""
+    """Record that the upstream no longer accepts this token. If the person has signed in in the meantime, they have
+    another one."""
     this = (_POST.subject == subject, _POST.renewal == renewal)
     session.execute(update(office_posts).where(*this).values(renewal=None, refused_at=now, check_error=None))
 

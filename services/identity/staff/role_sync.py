@@ -1,5 +1,5 @@
-"""Gives staff roles according to their groups at their office's external login (the upstream), and takes the roles away
-when they leave.
+"""Role sync: gives staff roles according to their groups at their office's external login (the upstream), and revokes
+the roles when they leave.
 
 An account has its roles from one upstream at most. Roles that an operator has given stay, unless a group gives them,
 too: from then on they count as roles from the upstream. They are paused while the upstream refuses the person's token.
@@ -26,7 +26,7 @@ from services.identity.upstreams import store as upstream_store
 from services.identity.upstreams.base import Person
 
 PURPOSE = "office-renewals"
-"""The encryption purpose for the tokens with which we ask an upstream about a person again."""
+"""The encryption purpose for the refresh tokens with which we ask an upstream about a person again."""
 
 GROUPS_UNKNOWN = "groups-left-out"
 
@@ -179,6 +179,6 @@ def _replace_roles(tx: Transaction, member: Member, before: Post, given: Given) 
 
 def _lost(before: Post, after: Post, roles: Collection[str]) -> list[str]:
     """Return which of the person's `roles` end. If the new post has no department or no hall any more, all roles of the
-    former post end first, because granting roles would keep the former department or hall."""
+    previous post end first, because granting roles would keep the previous department or hall."""
     is_freed = (before.department and not after.department) or (before.hall and not after.hall)
     return [role for role in before.roles if role in roles and (is_freed or role not in after.roles)]

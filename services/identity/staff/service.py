@@ -1,4 +1,4 @@
-"""The remote calls with which operators manage staff on the pages. They do the same as the command `onehall user`."""
+"""The RPC methods with which operators manage staff on the pages. They do the same as the command `onehall user`."""
 
 from __future__ import annotations
 
@@ -31,8 +31,7 @@ class StaffEntrypoints(IdentityBase):
     def find_staff_member(self, session: str, username: str) -> str:
         """Return the permanent id of the account with this user name, number or address.
 
-        The pages use this id in their own addresses. A name or number must not be there, because the addresses of pages
-        are written to logs.
+        The pages use this id in their URLs. A name or number must not be there, because URLs are written to logs.
         """
         with self._transaction() as tx:
             require_present_operator(tx, session)

@@ -1,4 +1,4 @@
-"""Tells an operator why somebody cannot sign in, so that they can help. It shows no addresses and no numbers."""
+"""Diagnoses why somebody cannot sign in, so that an operator can help. It shows no addresses and no numbers."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ offices = Table(
     "offices",
     metadata,
     Column("upstream", Text, ForeignKey("upstreams.name", ondelete="CASCADE"), primary_key=True),
-    Column("rules", JSONB, nullable=False),  # which group gives which roles (`office_rules`)
+    Column("rules", JSONB, nullable=False),  # group-to-role mapping (`role_mapping_rules`)
     Column("has_list", Boolean, nullable=False),  # whether the upstream lists who works there
     Column("read_at", Moment),  # when a process has last begun to read the list
 )
@@ -25,7 +25,7 @@ office_posts = Table(
     Column("roles", ARRAY(Text), nullable=False),  # the roles that come from there
     Column("department", Text),
     Column("hall", Text),
-    Column("renewal", LargeBinary),  # an encrypted token with which the upstream is asked for the person again
+    Column("renewal", LargeBinary),  # an encrypted refresh token, to check the person at the upstream
     Column("refused_at", Moment),  # since when the upstream no longer accepts that token
     Column("sign_out_hint", LargeBinary),  # the newest ID token, encrypted
     Column("check_error", Text),  # why the last check of this person had no result

@@ -1,1 +1,2 @@
-"""Signs people in with an external login, called an upstream. Each kind of upstream has one file in `kinds`."""
+"""Federated login with external identity providers, called upstreams. Each kind of upstream has one module in
+`providers`."""

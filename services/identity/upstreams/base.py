@@ -1,8 +1,8 @@
 """The types that all kinds of upstreams share: a sign-in, the person who came back, the staff of an office, and the
 errors with which a request to an upstream may end.
 
-One process asks upstreams (`logout-identity`). It runs a kind's functions on its event loop, and ends each of them
-after seven seconds. So a kind needs no time limits of its own.
+One process calls upstreams (`logout-identity`). It runs a kind's functions on its event loop, and ends each of them
+after seven seconds. So a kind needs no timeouts of its own.
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ class SignIn:
 
     - `state`: 64 letters and digits, which must come back with the browser. It is empty if the browser came without
       having been sent, for example out of the upstream's own app.
-    - `callback`: our address to which the browser returns.
+    - `callback`: our URL to which the browser returns.
     - `nonce`, `verifier`: secrets of this sign-in (OpenID Connect Core, section 3.1.2.1; RFC 7636, section 4.1). Both
       have 64 letters and digits.
     - `is_fresh`: the person must prove again who they are, even if they are already signed in there.
     - `locale`: the language of our page: `zh-Hans`, `zh-Hant` or `en`.
     - `needs_consent`: the upstream must ask the person for offline access, so that we get a refresh token.
-    - `agent`: how the browser names itself (`User-Agent`), in small letters. It is known only when the browser leaves.
+    - `agent`: how the browser names itself (`User-Agent`), in lower case. It is known only when the browser leaves.
     """
 
     state: str
@@ -55,7 +55,7 @@ class Person:
     - `has_two_factors`: the person has used two factors there.
     - `groups`: the groups or departments to which the person belongs there. They give staff their roles.
     - `session`: what the upstream needs to end its own session, such as an ID token.
-    - `renewal`: a token with which `Renews.renew` can ask for this person later.
+    - `renewal`: a refresh token with which `Renews.renew` can ask for this person later.
     - `has_all_groups`: false if the upstream has left out the groups, so that they are unknown.
     - `their_level`: how well the upstream says that it has checked the person, in its own words.
     """
@@ -85,7 +85,7 @@ class Member:
 
 class NotSignedIn(Exception):
     """Raised when a request to an upstream has failed. `reason` is a code for logs and for operators. It never contains
-    a person's data, a ticket or the text of an answer.
+    a person's data, a ticket or the text of a response.
 
     `word` says in metrics and to the gateway what has happened. `detail` is the upstream's own message. It may contain
     anything, so it is shown only to the operator who sets the upstream up, and never logged.
@@ -111,7 +111,7 @@ class Declined(NotSignedIn):
 
 class CodeRefused(NotSignedIn):
     """Raised when the upstream does not know the code or ticket that came with the browser. It may be used, expired or
-    invented. The person begins again. Such answers are counted like wrong passwords."""
+    invented. The person begins again. Such responses are counted like wrong passwords."""
 
     word = "code-refused"
 
@@ -125,25 +125,25 @@ class NotAMember(NotSignedIn):
 
 class Fault(NotSignedIn):
     """Raised when the upstream or our set-up is the cause. The sign-in page names the upstream and offers all other
-    ways. Operators see the fault under its `word`."""
+    sign-in methods. Operators see the error under its `word`."""
 
     word = "fault"
 
 
 class Away(Fault):
-    """Raised when the upstream can't be reached, or answers that it can't work now (status 5xx)."""
+    """Raised when the upstream can't be reached, or responds that it can't work now (status 5xx)."""
 
     word = "away"
 
 
 class Slow(Fault):
-    """Raised when the upstream takes too long to answer."""
+    """Raised when the upstream takes too long to respond."""
 
     word = "slow"
 
 
 class Unreadable(Fault):
-    """Raised when an answer is no JSON, or is not what the upstream's documents promise."""
+    """Raised when a response is no JSON, or is not what the upstream's documentation promises."""
 
     word = "unreadable"
 
@@ -165,10 +165,10 @@ class Upstream(Protocol):
     """An external login with which people sign in here."""
 
     async def address_for(self, sign_in: SignIn) -> str:
-        """Return the address at the upstream to which the browser goes. Raise a `Fault`."""
+        """Return the URL at the upstream to which the browser goes. Raise an `UpstreamError`."""
 
     async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
-        """Return who came back. `answer` has the parameters with which the browser returned. Raise `NotSignedIn`.
+        """Return who came back. `params` are the parameters with which the browser returned. Raise `NotSignedIn`.
 
         Send a code or ticket only once, also after an error: a second request would use up or end the sign-in.
         """
@@ -176,10 +176,10 @@ class Upstream(Protocol):
 
 @runtime_checkable
 class Looks(Protocol):
-    """An upstream that can be asked whether it works, without a sign-in."""
+    """An upstream with a health check, which needs no sign-in."""
 
     async def look(self) -> None:
-        """Ask the upstream whether it works for us. Raise a `Fault` if it does not."""
+        """Check whether the upstream works for us. Raise an `UpstreamError` if it does not."""
 
 
 @runtime_checkable
@@ -187,16 +187,16 @@ class SignsOut(Protocol):
     """An upstream whose own session can be ended."""
 
     async def sign_out_address(self, session: str | None, back: str) -> str:
-        """Return the address at the upstream that ends its session. `session` is the one of `Person`, and `back` our
-        address to which the browser then returns. Raise a `Fault`."""
+        """Return the URL at the upstream that ends its session. `session` is the one of `Person`, and `back` our URL to
+        which the browser then returns. Raise an `UpstreamError`."""
 
 
 @runtime_checkable
 class HasScript(Protocol):
     """An upstream in whose own app a script gives the ticket, without a redirect.
 
-    - `app`: a text in the `User-Agent` of that app, in small letters.
-    - `script`: the address of the upstream's script. Only the entrance page may load it.
+    - `app`: a text in the `User-Agent` of that app, in lower case.
+    - `script`: the URL of the upstream's script. Only the entrance page may load it.
     """
 
     app: str
@@ -208,8 +208,8 @@ class ListsStaff(Protocol):
     """An upstream that can list who works at an office."""
 
     def list_staff(self, known: Collection[str] = ()) -> AsyncIterator[Member]:
-        """Return all who work there now. Raise a `Fault` if any part of the list is missing: anybody who is not in the
-        list loses their access.
+        """Return all who work there now. Raise an `UpstreamError` if any part of the list is missing: anybody who is
+        not in the list loses their access.
 
         `known` are the ids of those who have signed in here. If the list also has people whose login is disabled, the
         known ones among them are returned without groups. So they lose their roles, but not the link.
@@ -221,7 +221,7 @@ class HasDepartments(Protocol):
     """An upstream whose groups are departments in a tree."""
 
     async def list_parents(self) -> Mapping[str, str]:
-        """Return the parent of each department. Raise a `Fault`."""
+        """Return the parent of each department. Raise an `UpstreamError`."""
 
 
 @runtime_checkable
@@ -247,14 +247,14 @@ class Renews(Protocol):
 
 class Options(BaseModel):
     """The base class of a kind's settings. An operator gives them with `onehall upstream add`, where each field's
-    description is shown as help. They are sealed in the database. Secrets are of the type `SecretStr`."""
+    description is shown as help. They are encrypted in the database. Secrets are of the type `SecretStr`."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     @property
     def source(self) -> str:
-        """A text that says who issues the ids of people (`Person.subject`), for example the address of the upstream and
-        our id there. It can't change later, because people are linked by these ids."""
+        """A text that says who issues the ids of people (`Person.subject`), for example the URL of the upstream and our
+        id there. It can't change later, because people are linked by these ids."""
         raise NotImplementedError
 
     @property

@@ -1,4 +1,4 @@
-"""Adds, opens, closes and removes upstreams, for operators."""
+"""Adds, opens, closes and removes upstreams (external identity providers), for operators."""
 
 from __future__ import annotations
 

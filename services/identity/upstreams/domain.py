@@ -28,13 +28,13 @@ class Why(StrEnum):
     NEW = "new"
     """They have no account yet, as far as we know."""
     NAMELESS = "nameless"
-    """They have no account, and the upstream does not tell their name, so they must register."""
+    """They have no account, and the upstream does not send their name, so they must register."""
     KNOWN = "known"
     """An account has their ID number. Its owner must sign in to it first."""
     COUNTER = "counter"
-    """A clerk has opened an account for them. Only a clerk can join it with another one."""
+    """A clerk has opened an account for them. Only a clerk can merge it with another one."""
     ASKED = "asked"
-    """This browser did not ask for the answer. A link must not sign people in to a stranger's account."""
+    """This browser did not request this response. A link must not sign people in to a stranger's account."""
 
 
 class Refusal(StrEnum):

@@ -1,4 +1,4 @@
-"""The answer of an upstream, in the form in which the process that asks upstreams passes it to `identity`. It is
+"""The response of an upstream, in the form in which the process that calls upstreams passes it to `identity`. It is
 encrypted, so the gateway between them can neither read nor forge it."""
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _RELEASED = (
     *("subject", "name", "document", "has_shown_face", "phone", "email", "signed_in_at", "has_two_factors"),
     *("groups", "session", "renewal"),
 )
-"""The fields of `Person` that release 0.4 knows. Its replicas read new answers during an upgrade and refuse any other
+"""The fields of `Person` that release 0.4 knows. Its replicas read new responses during an upgrade and refuse any other
 key. So newer fields travel as JSON inside `session`, which they never read."""
 _WRAPPED = "json:"
 
@@ -31,7 +31,7 @@ class Answer:
     """Who came back from an upstream.
 
     - `begun_at`: when this platform has sent the person there, or None if it has not.
-    - `id`: identifies the answer, so that it works only once.
+    - `id`: identifies the response, to prevent replay.
     """
 
     upstream: str
@@ -52,7 +52,7 @@ def close(seal: Seal, answer: Answer) -> str:
 
 
 def open_answer(seal: Seal, sealed: str, now: datetime) -> Answer | None:
-    """Decrypt an answer and return it. Return None unless it was encrypted with this key a moment ago."""
+    """Decrypt a response and return it. Return None unless it was encrypted with this key a moment ago."""
     try:
         answer = unpack(seal.open(base64.urlsafe_b64decode(sealed)))
     except (ValueError, SealedOtherwise):

@@ -1,4 +1,5 @@
-"""Sends a request to an upstream, and reads its answer as JSON. Every fault becomes an error of `base`."""
+"""The HTTP client for upstreams: sends a request, and parses the response as JSON. Every failure becomes an exception
+of `base`."""
 
 from __future__ import annotations
 
@@ -15,18 +16,18 @@ from chassis.net.proxy_transport import AsyncProxied
 from services.identity.upstreams.base import Away, Slow, Unreadable
 
 SECONDS = 7.0
-"""How long an upstream may take for one question, with all its requests. After eight seconds a sign-in counts as slow,
+"""How long an upstream may take for one operation, with all its requests. After eight seconds a sign-in counts as slow,
 and then the fault would be ours."""
 
 LARGEST_ANSWER = 5_000_000
-"""The most bytes that we read of one answer. A list of 10,000 people is shorter."""
+"""The maximum size of one response, in bytes. A list of 10,000 people is shorter."""
 
 _CODE = re.compile(r"[\w.-]{1,60}", re.ASCII)
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """An upstream's answer. `content` is a JSON object."""
+    """An upstream's response. `content` is a JSON object."""
 
     status: int
     content: dict[str, Any]
@@ -48,16 +49,17 @@ def open_client() -> httpx2.AsyncClient:
 
 
 async def ask(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -> Answer:
-    """Send one request, and return the answer. The caller decides what its status and its error codes mean.
+    """Send one request, and return the response. The caller decides what its status and its error codes mean.
 
-    Raise `Away` if there is no answer, or one with status 5xx. Raise `Slow` if it takes too long, and `Unreadable` if
-    it is no JSON object.
+    Raise `Unavailable` if there is no response, or one with status 5xx. Raise `Slow` if it takes too long, and
+    `Unreadable` if it is no JSON object.
     """
     return as_json(*await fetch(http, method, url, **request))
 
 
 async def fetch(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -> tuple[int, bytes]:
-    """Send one request, and return the status and the body of the response. Raise `Away` and `Slow` like `ask`."""
+    """Send one request, and return the status and the body of the response. Raise `Unavailable` and `Slow` like
+    `fetch_json`."""
     try:
         async with http.stream(method, url, **request) as response:
             content = await _read(response)

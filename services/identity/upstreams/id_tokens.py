@@ -1,4 +1,4 @@
-"""Checks the ID tokens of an OpenID provider (OpenID Connect Core, section 3.1.3.7), and keeps its keys."""
+"""Validates the ID tokens of an OpenID provider (OpenID Connect Core, section 3.1.3.7), and caches its keys (JWKS)."""
 
 from __future__ import annotations
 

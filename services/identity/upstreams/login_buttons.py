@@ -1,5 +1,5 @@
-"""Knows which upstreams there are. They are kept in memory, so that a sign-in without an upstream costs no statement
-more."""
+"""An in-memory cache of the upstreams and their login buttons, so that a sign-in without an upstream costs no extra
+query."""
 
 from __future__ import annotations
 
@@ -12,21 +12,21 @@ from services.identity.upstreams import store
 from services.identity.upstreams.domain import AGE_MARGIN, UNKNOWN_AGE
 
 FRESH_SECONDS = 25.0
-"""For how many seconds the upstreams are kept in memory. A timer of the service reads them more often. If the timer is
-late, a sign-in reads them."""
+"""For how many seconds the upstreams are cached. A timer of the service reads them more often. If the timer is late, a
+sign-in reads them."""
 
 _known: tuple[float, list[dict[str, Any]]] | None = None
 
 
 def know(found: list[dict[str, Any]]) -> None:
-    """Remember the upstreams (`store.LABELS`). A timer of the service reads them in the same statement as other data,
-    so they need none of their own."""
+    """Cache the upstreams (`store.LABELS`). A timer of the service reads them in the same statement as other data, so
+    they need none of their own."""
     global _known
     _known = time.monotonic(), found
 
 
 def read(session: Session) -> list[dict[str, Any]]:
-    """Read the upstreams from the database, and remember them."""
+    """Read the upstreams from the database, and cache them."""
     found = store.list_labels(session)
     know(found)
     return found

@@ -1,7 +1,8 @@
-"""Makes the `state` of a sign-in at an upstream, and the two secrets that belong to it.
+"""Makes the signed OAuth `state` of a sign-in at an upstream, and its nonce and PKCE verifier.
 
 The state has only letters and digits, because some upstreams take no others. It says which upstream it is for and since
-when, and nobody can invent one. The secrets follow from it, so nothing has to be stored while the person is there.
+when, and nobody can forge one. The two secrets are derived from it, so nothing has to be stored while the person is
+there.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ class States:
         self._keys = [derive(key, "onehall.identity.upstream-states") for key in (cookie_key, other_key) if key]
 
     def new(self, upstream: str, now: datetime, *, is_second: bool = False, is_for_consent: bool = False) -> str:
-        """Return a new state. `is_second` marks the second try of a browser that came back without its cookie, and
+        """Return a new state. `is_second` marks the second attempt of a browser that came back without its cookie, and
         `is_for_consent` a visit that only asks the person for offline access."""
         mark = _CONSENT if is_for_consent else f"{is_second:d}"
         said = f"{secrets.token_hex(_RANDOM // 2)[1:]}{mark}{int(now.timestamp()):0{_TIME}x}"

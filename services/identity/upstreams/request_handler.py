@@ -1,8 +1,8 @@
-"""Answers the gateway's questions about upstreams. This runs in the process `logout-identity`, because an upstream that
+"""Handles the gateway's requests about upstreams. This runs in the process `logout-identity`, because an upstream that
 hangs would otherwise fill the workers of `identity`.
 
-Each question comes over HTTP in a thread of its own. It waits there for the database, and for the event loop on which
-the upstream is asked.
+Each request comes over HTTP in a thread of its own. It waits there for the database, and for the event loop on which
+the upstream is called.
 """
 
 from __future__ import annotations
@@ -53,8 +53,8 @@ from services.identity.upstreams.store import UpstreamRow
 log = logging.getLogger(__name__)
 
 MOST_SESSION = 2_500
-"""The maximum length of an encrypted ID token that is kept in a cookie. Without the token, the upstream asks the person
-before it signs them out."""
+"""The maximum length of an encrypted ID token that is stored in a cookie. Without the token, the upstream asks the
+person before it signs them out."""
 
 ResultT = TypeVar("ResultT")
 
@@ -79,8 +79,8 @@ class Staff(Protocol):
 
 
 class Asker:
-    """Answers the gateway's questions. `call` makes the object with which functions of `identity` use the database, and
-    `loop` is the event loop on which upstreams are asked."""
+    """Handles the gateway's requests. `call` makes the `Call` context for functions of `identity`, and `loop` is the
+    event loop on which upstreams are called."""
 
     def __init__(self, call: Callable[[], Call], loop: asyncio.AbstractEventLoop, staff: Staff) -> None:
         self._staff = staff
@@ -100,11 +100,11 @@ class Asker:
         is_second: bool = False,
         agent: str = "",
     ) -> dict[str, Any]:
-        """Return the `address` at the upstream to which the browser goes, and the `state` with which it comes back. If
-        that is impossible, return only the `outcome`.
+        """Return the URL (`address`) at the upstream to which the browser goes, and the `state` with which it comes
+        back. If that is impossible, return only the `outcome`.
 
-        `is_second` marks a second try, after the first one had the outcome `elsewhere`. `agent` is the browser's
-        `User-Agent`. In the upstream's own app, return the address of a `script` that gives the ticket, in place of
+        `is_second` marks a second attempt, after the first one had the outcome `elsewhere`. `agent` is the browser's
+        `User-Agent`. In the upstream's own app, return the URL of a `script` that gives the ticket, in place of
         `address`.
         """
         row, upstream = self._find(name, look)
@@ -127,22 +127,22 @@ class Asker:
         is_known: bool,
         look: str | None = None,
     ) -> dict[str, Any]:
-        """Find out who came back with the parameters `brought`. Return the sealed `answer` for `identity`, and a
-        `session` with which `sign_out` can end the upstream's session. If nobody can be signed in, return only the
-        `outcome`.
+        """Find out who came back with the parameters `brought`. Return the encrypted response (`answer`) for
+        `identity`, and a `session` with which `sign_out` can end the upstream's session. If nobody can be signed in,
+        return only the `outcome`.
 
         `is_known` says whether this browser has begun the sign-in. If another one has, the outcome is `elsewhere`, and
         the code is not used: it belongs to whoever was sent there. With `look`, an operator's test link, nobody is
         signed in, and `arrived` shows what the upstream has sent.
 
-        If staff come without a refresh token, `consent` has the `address` and the `state` of a second visit, at which
-        the upstream asks them for offline access. The browser should go there first. Citizens are never asked.
+        If staff come without a refresh token, `consent` has the URL (`address`) and the `state` of a second visit, at
+        which the upstream asks them for offline access. The browser should go there first. Citizens are never asked.
         """
         row, upstream = self._find(name, look)
         now = clock.now()
         state = next((value for value in brought.values() if self._states.begun_at(name, value, now)), "")
         if state and not is_known:
-            # a browser that keeps no cookies would otherwise go there for ever
+            # a browser that keeps no cookies would otherwise go there forever
             return {"outcome": "code-refused" if self._states.is_second(state) else "elsewhere"}
         call = self._call()
         with call.transaction() as tx:
@@ -150,8 +150,8 @@ class Asker:
             used = deduplication.key_of("upstream-code", name, *sorted(brought.values()))
             if not deduplication.claim(tx.session, [used], LIFETIME, now):
                 return {"outcome": "again"}
-            # count wrong codes only after the answer. Otherwise the people of a hall who wait for a slow upstream would
-            # use up the tries of those who type their password there
+            # count wrong codes only after the response. Otherwise the people of a hall who wait for a slow upstream
+            # would exhaust the rate limit of those who type their password there
             tries = tx.keys.limits.of_address(SIGN_IN_ADDRESS)
             if spent := limit_store.spent(tx.session, tries, now):
                 raise limiter.too_many(spent)
@@ -181,8 +181,8 @@ class Asker:
         } | consent
 
     def sign_out(self, name: str, session: str | None, back: str) -> dict[str, Any]:
-        """Return the `address` at the upstream that ends the person's session there, and then leads to `back`. If there
-        is none, return only the `outcome`."""
+        """Return the URL (`address`) at the upstream that ends the person's session there, and then leads to `back`. If
+        there is none, return only the `outcome`."""
         row, upstream = self._find(name, None)
         if not isinstance(upstream, SignsOut):
             return {"outcome": "impossible"}
@@ -244,7 +244,7 @@ class Asker:
 
     def _find(self, name: str, look: str | None) -> tuple[UpstreamRow, Upstream]:
         """Return the upstream with this name. Raise `NotFound` if there is none, or if it is closed and the operator's
-        link `look` is not valid."""
+        `trial_token` is not valid."""
         call = self._call()
         with call.transaction() as tx:
             row = store.get(tx.session, name)
@@ -255,7 +255,7 @@ class Asker:
         if known is None or known[0] != row:
             known = self._opened[name] = row, KINDS[row.kind].open(self._options(row), self._client(), clock.now)
             for outcome in ("answered", *(fault.word for fault in Fault.__subclasses__())):
-                # Prometheus does not see the first fault if its counter begins with it
+                # Prometheus does not see the first error if its counter begins with it
                 metrics.upstream_sign_ins.labels(name, outcome)
         return row, known[1]
 
@@ -269,7 +269,7 @@ class Asker:
         return SignIn(state, callback, nonce, verifier, is_fresh, locale)
 
     def _ask(self, row: UpstreamRow, question: Coroutine[Any, Any, ResultT], *, is_ours: bool = True) -> ResultT:
-        """Ask the upstream, and record whether it works. `is_ours` is false if the answer came with the browser:
+        """Call the upstream, and record whether it works. `is_ours` is false if the response came with the browser:
         everybody can invent an error there."""
         part = dependency_health.upstream(row.name)
         try:

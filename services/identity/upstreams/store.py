@@ -108,8 +108,8 @@ def add_link(session: Session, upstream: str, their_subject: str, subject: str, 
 
 
 def note_use(session: Session, upstream: str, their_subject: str, now: datetime, *, tells_time: bool) -> bool:
-    """Note that this person signs in, and whether the upstream has said when they signed in there. Return False if they
-    are not linked with any account."""
+    """Record that this person signs in, and whether the upstream has said when they signed in there. Return False if
+    they are not linked with any account."""
     this = (_LINK.upstream == upstream, _LINK.their_subject == their_subject)
     return bool(
         session.execute(update(upstream_links).where(*this).values(used_at=now, tells_time=tells_time)).rowcount
@@ -126,7 +126,7 @@ def list_links(session: Session, subject: str) -> list[Any]:
             upstreams.c.is_open,
             func.min(_LINK.linked_at).label("linked_at"),
             func.max(_LINK.used_at).label("used_at"),
-            # of the kinds, only OpenID providers can tell the time of a sign-in
+            # of the kinds, only OpenID providers can report the time of a sign-in
             func.coalesce(func.bool_or(_LINK.tells_time), upstreams.c.kind == "openid").label("tells_time"),
         )
         .join(upstreams, upstreams.c.name == _LINK.upstream)
@@ -138,7 +138,7 @@ def list_links(session: Session, subject: str) -> list[Any]:
 
 
 def move_links(session: Session, former: str, subject: str) -> bool:
-    """Give the links of the account `former` to another one. Return False if there were none."""
+    """Give the links of the account `source` to another one. Return False if there were none."""
     return bool(session.execute(update(upstream_links).where(_LINK.subject == former).values(subject=subject)).rowcount)
 
 

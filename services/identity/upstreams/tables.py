@@ -29,7 +29,7 @@ upstream_links = Table(
     Column("subject", Text, ForeignKey("accounts.subject"), nullable=False, index=True),
     Column("linked_at", Moment, nullable=False),
     Column("used_at", Moment, nullable=False),
-    Column("tells_time", Boolean),  # whether the last answer said when the person signed in there; null if unknown
+    Column("tells_time", Boolean),  # whether the last response had the time of the sign-in; null if unknown
 )
 
 upstream_arrivals = Table(

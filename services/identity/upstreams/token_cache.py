@@ -1,4 +1,4 @@
-"""Keeps the access token with which this platform calls an upstream. It is not the token of a person."""
+"""Caches the access token with which this platform calls an upstream. It is not the token of a person."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ _EARLY = timedelta(minutes=5)
 
 
 class KeptToken:
-    """A token that is asked for when it is first needed, and then kept. `load` asks the upstream for one, and says for
-    how many seconds it is valid."""
+    """A token that is requested when it is first needed, and then cached. `load` asks the upstream for one, and says
+    for how many seconds it is valid."""
 
     def __init__(self, load: Callable[[], Awaitable[tuple[Any, Any]]], now: Callable[[], datetime]) -> None:
         self._load = load

@@ -1,4 +1,5 @@
-"""Lets an operator try an upstream before its button is shown. They open a link, sign in there, and see what arrives.
+"""Trial sign-in (`look` in URLs and requests): lets an operator test an upstream before its button is shown. They open
+a link, sign in there, and see what arrives.
 
 This module also encrypts the data that the browser keeps about its session at an upstream, so that signing out can end
 that session, too.
@@ -20,7 +21,7 @@ _PURPOSE, _SESSIONS = "upstream-looks", "upstream-sessions"
 
 
 def make_link(keys: Keys, base_url: str, name: str, now: datetime) -> str:
-    """Return the address at which an operator tries an upstream. It works for a day."""
+    """Return the URL at which an operator tries an upstream. It works for a day."""
     until = json.dumps((now + LIFETIME).isoformat()).encode()
     sealed = base64.urlsafe_b64encode(keys.seal(_PURPOSE).close(until, name.encode())).decode().rstrip("=")
     return f"{base_url}/login/with/{name}?look={sealed}"

@@ -1,4 +1,4 @@
-"""The address of an upstream among its settings."""
+"""Validation of the URLs in an upstream's settings."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from pydantic import AfterValidator
 
 
 def require_sealed_way(address: str) -> str:
-    """Return an address of an upstream. Raise `ValueError` unless it is https. Only an upstream on this machine may
-    have http."""
+    """Return a URL of an upstream. Raise `ValueError` unless it is https. Only an upstream on this machine may have
+    http."""
     parts = urlsplit(address)
     is_here = parts.hostname in ("127.0.0.1", "localhost", "::1")
     if not parts.hostname or parts.username or parts.scheme not in (("https", "http") if is_here else ("https",)):

@@ -1,5 +1,5 @@
 """Saves, renews and ends the gateway's sessions. The gateway gets tokens for each browser in which a person is signed
-in. They are kept here, encrypted, and renewed in time."""
+in. They are stored here, encrypted, and renewed in time."""
 
 from __future__ import annotations
 
@@ -172,7 +172,6 @@ def end_web_session(tx: Transaction, secret: str) -> None:
 
 
 def _masked_mail(tx: Transaction, subject: str) -> str | None:
-    """Return the person's email address with most characters hidden, such as `w***@example.org`. Only the person can
-    recognise it."""
+    """Return the person's masked email address, such as `w***@example.org`. Only the person can recognise it."""
     mail = get_address(tx.session, tx.keys.vault, subject, EMAIL)
     return mask(EMAIL, mail.value) if mail else None

@@ -59,8 +59,8 @@ def open_visit(provider: Provider, access_token: str, presence_token: str) -> st
 
 
 def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
-    """Return a new access token for a citizen's visit, and the citizen's name with most characters hidden:
-    `{"access_token", "name", "ends_at"}`. Raise `SessionEnded`."""
+    """Return a new access token for a citizen's visit, and the citizen's masked name: `{"access_token", "name",
+    "ends_at"}`. Raise `SessionEnded`."""
     row = provider.session.execute(select(visits).where(visits.c.secret_hash == hash_secret(secret))).first()
     client = provider.query_client(_CLIENT)
     if row is None or client is None or provider.now >= row.ends_at:

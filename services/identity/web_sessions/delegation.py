@@ -1,4 +1,5 @@
-"""Lets a person act for another person on the platform's pages, if they have that person's permission (a mandate)."""
+"""Delegation: lets a person act for another person on the platform's pages, if they have that person's permission (a
+mandate)."""
 
 from __future__ import annotations
 

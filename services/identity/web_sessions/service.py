@@ -1,4 +1,4 @@
-"""The remote calls for the gateway's sessions, for acting for another person in them, and for the visits of citizens at
+"""The RPC methods for the gateway's sessions, for acting for another person in them, and for the visits of citizens at
 a counter."""
 
 from __future__ import annotations

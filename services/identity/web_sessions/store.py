@@ -57,8 +57,7 @@ def use_web_session(
     if row is None or not _is_web_session_live(row, now):
         return None
     if now - row.seen_at > SEEN_STEP and not (lock or is_idle):
-        # lock the rows in the same order as when sessions end (`sessions.store`), so that the two cannot block each
-        # other
+        # lock the rows in the same order as when sessions end (`sessions.store`), so that the two cannot deadlock
         browser = tables.browser_sessions
         session.execute(update(browser).where(browser.c.sid == row.sid).values(seen_at=now))
         touch(session, tables.web_sessions, secret_hash, now)

@@ -1,2 +1,2 @@
-"""Reads the mailbox to which undelivered mails come back, and saves which of our mails did not arrive. This runs in the
-process of the sender."""
+"""Bounce handling: reads the mailbox to which undelivered mails are returned, and saves which of our mails did not
+arrive. This runs in the process of the sender."""

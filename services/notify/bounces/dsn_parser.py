@@ -1,7 +1,7 @@
-"""Reads what mail servers report about our mails: whether a mail has arrived (a delivery status notification, RFC
-3464), or that its recipient has marked it as spam (a feedback report, RFC 5965).
+"""Parses bounces, which is what mail servers report about our mails: whether a mail has arrived (a delivery status
+notification, DSN, RFC 3464), or that its recipient has marked it as spam (a feedback report, RFC 5965).
 
-Anybody can write to the mailbox, in any form. Whatever is not such a report is ignored: automatic answers, spam, and
+Anybody can write to the mailbox, in any form. Whatever is not such a report is ignored: automatic replies, spam, and
 reports of mails that we have not sent.
 """
 
@@ -31,7 +31,7 @@ failed signatures, and mails that are no spam."""
 
 _MOST_PARTS = 5
 """How many parts of a report are read at most. A report has three: a text for people, the report itself, and the mail
-that came back."""
+that bounced."""
 
 _HEADERS = BytesHeaderParser()
 """A parser that reads only the headers of a mail. It leaves out nested parts: they take long to read, and reports have
@@ -113,8 +113,7 @@ def _is_complaint(feedback: str) -> bool:
 
 
 def _envelope(address: str) -> str:
-    """Return a regular expression for the addresses to which our mails come back. Each one contains the id of a
-    mail."""
+    """Return a regular expression for our bounce addresses. Each one contains the id of a mail."""
     local, _, domain = address.rpartition("@")
     return rf"(?:^|[\s<,]){re.escape(local)}\+({_UUID})@{re.escape(domain)}(?![\w.-])"
 

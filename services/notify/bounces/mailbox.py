@@ -1,4 +1,4 @@
-"""Reads the mailbox to which undelivered mails come back, by IMAP (RFC 3501)."""
+"""An IMAP client (RFC 3501) for the bounce mailbox, to which undelivered mails are returned."""
 
 from __future__ import annotations
 
@@ -76,14 +76,14 @@ class Mailbox:
 
 @contextmanager
 def open_mailbox(settings: BounceSettings) -> Iterator[Mailbox]:
-    """Sign in to the mail server and open the folder with the mails that came back. Errors of the server or the
-    connection are raised as `MailboxAway`, also those inside the `with` block."""
+    """Sign in to the mail server and open the folder with the bounces. Errors of the server or the connection are
+    raised as `MailboxAway`, also those inside the `with` block."""
     imap = None
     try:
         imap = _connect(settings)
         imap.login(settings.imap_user, settings.imap_password.get_secret_value())
         if "ID" in imap.capabilities:
-            # NetEase's servers (163.com, 126.com) open no folder for a program that does not say its name (RFC 2971)
+            # NetEase's servers (163.com, 126.com) open no folder for a client that does not identify itself (RFC 2971)
             imap.xatom("ID", '("name" "OneHall")')
         folder = settings.imap_folder.replace("\\", "\\\\").replace('"', '\\"')
         status, _ = imap.select(f'"{folder}"')
@@ -113,8 +113,8 @@ def _connect(settings: BounceSettings) -> imaplib.IMAP4:
 
 
 class _Connection(imaplib.IMAP4):
-    """An IMAP connection that is cut after `TURN_SECONDS`. imaplib waits at most ten seconds for each piece of an
-    answer, but a server could send pieces for ever."""
+    """An IMAP connection that is cut after `TURN_SECONDS`. imaplib waits at most ten seconds for each piece of a
+    response, but a server could send pieces for ever."""
 
     def open(self, *where: Any, **settings: Any) -> None:
         super().open(*where, **settings)

@@ -1,6 +1,6 @@
-"""Reads the mailbox for mails that came back, once a minute while the sender runs. It has a thread of its own, and the
-process may end at any moment without waiting for it: a mail is marked as seen only when everything about it is saved,
-and handling a mail twice changes nothing."""
+"""Polls the bounce mailbox once a minute while the sender runs. It has a thread of its own, and the process may end at
+any moment without waiting for it: a mail is marked as seen only when everything about it is saved, and handling a mail
+twice changes nothing."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ _AT_A_TIME = 20
 _LOCK = 7_251_010
 
 MarkUnreachable = Callable[[Mapping[str, datetime]], None]
-"""A function that tells the service `identity` which accounts have an email address that does not work. It gets the ids
-of the accounts, each with the time of the mail that came back."""
+"""A function that reports to the service `identity` which accounts have an email address that does not work. It gets
+the ids of the accounts, each with the time of the mail that bounced."""
 
 
 class BounceReader:
-    """Reads the mailbox for mails that came back, in a thread of its own. If `mark_unreachable` raises
-    `ApiUnavailable`, the same mails are read again later."""
+    """Polls the bounce mailbox, in a thread of its own. If `mark_unreachable` raises `ApiUnavailable`, the same mails
+    are read again later."""
 
     def __init__(self, settings: BounceSettings, database: Database, mark_unreachable: MarkUnreachable) -> None:
         self._settings = settings
@@ -121,8 +121,8 @@ class BounceReader:
 
     @contextmanager
     def _only_one(self) -> Iterator[bool]:
-        """Take the lock for reading the mailbox. Yield False if another replica has it. The lock belongs to a database
-        connection, so it also ends if this process dies."""
+        """Take the advisory lock for reading the mailbox. Yield False if another replica has it. The lock belongs to a
+        database connection, so it also ends if this process dies."""
         with closing(connect(self._database.url, "onehall-bounces")) as connection, connection.cursor() as cursor:
             connection.autocommit = True
             cursor.execute("SELECT pg_try_advisory_lock(%s)", (_LOCK,))
@@ -132,5 +132,5 @@ class BounceReader:
 
 def _words(error: Exception) -> str:
     """Return the text of an error for the log. It is empty for an error of the database, because that could contain the
-    database's address."""
+    database's URL."""
     return "" if isinstance(error, psycopg2.Error) else str(error)

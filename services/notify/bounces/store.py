@@ -1,5 +1,4 @@
-"""Saves which of our mails have arrived and which came back, and finds the accounts whose email address does not
-work."""
+"""Saves which of our mails have arrived and which bounced, and finds the accounts whose email address does not work."""
 
 from __future__ import annotations
 
@@ -29,8 +28,8 @@ _MAILS = text(
 
 
 def settle(session: Session, reports: Sequence[Report]) -> Sequence[Any]:
-    """Save for each reported mail whether it has arrived. News that did not arrive is sent on the next channel, as
-    in `receipts.settle`. A repeated report changes nothing."""
+    """Save for each reported mail whether it has arrived. A notification that did not arrive is sent on the next
+    channel, as in `receipts.settle`. A repeated report changes nothing."""
     known = {row.id for row in session.execute(_MAILS, {"ids": [report.delivery for report in reports]})}
     # the first report of a mail counts
     first = {report.delivery: report for report in reversed(reports) if report.delivery in known}
@@ -46,9 +45,9 @@ def list_recipients(session: Session, complaints: Sequence[Complaint]) -> Sequen
 
 
 def list_unreachable(session: Session, reports: Sequence[Report]) -> Mapping[str, datetime]:
-    """Return the accounts whose email address does not work, each with the time of the newest mail that came back.
+    """Return the accounts whose email address does not work, each with the time of the newest mail that bounced.
 
-    A repeated report gives the same answer. So if `identity` could not be told because the API was away, the same
+    A repeated report gives the same result. So if `identity` could not be notified because the API was down, the same
     accounts are found again.
     """
     rows = session.execute(_MAILS, {"ids": [report.delivery for report in reports]}).all()

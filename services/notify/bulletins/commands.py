@@ -27,7 +27,7 @@ MAX_REASON: Final = 1_000
 def save(session: Session, actor: Actor, bulletin: str, revision: int, content: dict[str, Any]) -> int:
     """Save a draft of a bulletin and return its new revision. For a new bulletin, `revision` is 0.
 
-    A draft that has the same content already does not change, so a form that is sent twice does no harm. The draft
+    A draft that has the same content already does not change, so a form that is sent twice is idempotent. The draft
     keeps its files, because they are uploaded separately from the form.
     """
     department = domain.require_editor(actor)

@@ -1,4 +1,4 @@
-"""Posts bulletins on WeChat and Weibo, too, if the department has chosen this.
+"""Cross-posts bulletins on WeChat and Weibo, if the department has chosen this.
 
 Each post is a row in the table of deliveries, so `services.notify.sender` sends it like a message. In such a row,
 `recipient` is the id of the bulletin, and `text_version` is the version that is posted.
@@ -81,7 +81,7 @@ def act(session: Session, standing: Standing, post: str, action: str) -> None:
         raise NotFound("post", post)
     if action not in actions_of(row, is_outdated=_is_outdated(row, standing)):
         raise BulletinActionNotAllowed(action, row.status)
-    # `reference` says which article must be deleted. A post that has failed is made anew, without a reference
+    # `reference` says which article must be deleted. A post that has failed is made again, without a reference
     is_removal = action == REMOVE or row.event == REMOVED
     about = {"event": REMOVED, "reference": row.reference} if is_removal else {"event": PUBLISHED, "reference": None}
     session.execute(_AGAIN, about | {"id": post})

@@ -39,8 +39,8 @@ class Standing:
     """The state of a bulletin, with its latest version. `public` is the number of the version that everybody can read,
     or None.
 
-    `authors` are the people who have written the latest version. `revision` counts every change, so that nobody
-    approves a text that has changed since they read it.
+    `authors` are the people who have written the latest version. `revision` counts every change (optimistic locking),
+    so that nobody approves a text that has changed since they read it.
     """
 
     id: str

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 
 ABANDONED_AFTER: Final = timedelta(days=1)
-"""How long an upload may take. One that is not complete by then counts as given up."""
+"""How long an upload may take. One that is not complete by then counts as abandoned."""
 _AT_A_TIME: Final = 100
 
 _ADD = text("INSERT INTO bulletin_files (id, bulletin, name, description) VALUES (:id, :bulletin, :name, :description)")
@@ -65,7 +65,7 @@ def add(session: Session, file: str, bulletin: str, name: str, description: str)
 
 def complete(session: Session, file: str, bulletin: str, received: dict[str, Any]) -> Any:
     """Save the properties of a file that was received completely. Return None if the upload was completed before, or
-    was given up."""
+    was abandoned."""
     return session.execute(_COMPLETE, {"id": file, "bulletin": bulletin} | received).one_or_none()
 
 

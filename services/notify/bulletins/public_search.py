@@ -1,5 +1,5 @@
-"""Finds the bulletins that everybody may read, by search and page by page. Each bulletin has a list of its former
-versions."""
+"""Searches the bulletins that everybody may read, with filters, facets and cursor pagination. Each bulletin has a list
+of its previous versions."""
 
 from __future__ import annotations
 
@@ -55,8 +55,8 @@ _TOPICS = text(
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """The conditions of a search for bulletins. A field that is None sets no condition. A bulletin must contain all
-    words of `q`."""
+    """The filters of a search for bulletins. A field that is None sets no condition. A bulletin must contain all words
+    of `q`."""
 
     q: str | None = None
     kind: str | None = None

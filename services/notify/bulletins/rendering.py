@@ -1,4 +1,4 @@
-"""Writes the bulletins that the platform publishes when a service item changes. The texts are in
+"""Renders the bulletins that the platform publishes when a service item changes. The templates are in
 `templates/<locale>.yaml`."""
 
 from __future__ import annotations

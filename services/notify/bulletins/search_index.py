@@ -1,4 +1,4 @@
-"""Writes the words by which a search finds bulletins about changed service items.
+"""Builds the search index: the words by which a search finds bulletins about changed service items.
 
 These bulletins contain the name of the item, which another service knows and may change. So their words are written
 later than the bulletin, outside its transaction, and again when the name has changed.
@@ -32,8 +32,8 @@ _SAVE = text(
 
 
 def index_changes(database: Database, names_of: NamesOf) -> None:
-    """Write the search words of bulletins about changed service items, where they are missing or contain a former name
-    of the item."""
+    """Write the search words of bulletins about changed service items, where they are missing or contain a previous
+    name of the item."""
     with database.transaction() as session:
         found = session.execute(_FIND, {"kind": CHANGE}).all()
     changed = [values for row in found if (values := _outdated(row, names_of))]

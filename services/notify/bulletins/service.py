@@ -42,13 +42,13 @@ class BulletinEntrypoints(Service):
 
     @rpc
     def get_bulletin(self, bulletin: str, version: int | None = None) -> dict[str, Any]:
-        """Return a bulletin as everybody may read it. With `version`, return that former version."""
+        """Return a bulletin as everybody may read it. With `version`, return that previous version."""
         return queries.get_bulletin(self.database, bulletin, version, directory_of(self.settings).item_names)
 
     @rpc
     def list_department_bulletins(self, cursor: str | None = None, limit: int = 20) -> dict[str, Any]:
-        """Return one page of all bulletins of the actor's department. In the answer, `sites` are the other sites, such
-        as WeChat, where new bulletins can also be posted."""
+        """Return one page of all bulletins of the actor's department. In the response, `sites` are the other sites,
+        such as WeChat, where new bulletins can also be posted."""
         names_of = directory_of(self.settings).item_names
         found = queries.list_of_department(self.database, self.actor, cursor, limit, names_of)
         return found | {"sites": self.settings.sites}

@@ -142,6 +142,6 @@ def list_of_department(
 
 
 def _change(session: Session, statement: Any, standing: Standing, **values: Any) -> None:
-    """Run a statement that changes the latest version of a bulletin, and raise the bulletin's revision."""
+    """Run a statement that changes the latest version of a bulletin, and increment the bulletin's revision."""
     session.execute(statement, {"id": standing.id, "version": standing.version} | values)
     session.execute(_TOUCH, {"id": standing.id})

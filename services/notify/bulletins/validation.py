@@ -1,4 +1,4 @@
-"""Checks and cleans the content of a bulletin, which an editor has filled in."""
+"""Validates and cleans the content of a bulletin, which an editor has filled in."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ _UNWRITTEN_IN_ADDRESSES = re.compile(r"[\s\x00-\x20\x7f<>\"\\^`{|}]")
 
 
 def read(fields: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """Check the fields of a form and return the content of the bulletin. Raise `InvalidInput`, which names every
-    fault."""
+    """Validate the fields of a form and return the content of the bulletin. Raise `InvalidInput`, which names every
+    error."""
     reader = _Reader()
     content = {
         "kind": reader.choice("/kind", fields.get("kind"), KINDS),
@@ -84,13 +84,14 @@ def read_description(value: Any, *, is_needed: bool) -> str:
 
 
 class _Reader:
-    """Checks the fields of a form one after the other, and collects all faults instead of stopping at the first one."""
+    """Validates the fields of a form one after the other, and collects all errors instead of stopping at the first
+    one."""
 
     def __init__(self) -> None:
         self.faults: list[Fault] = []
 
     def require(self, pointer: str) -> None:
-        """Add the fault that a required field is missing."""
+        """Add the error that a required field is missing."""
         self._add(pointer, "required", None)
 
     def choice(self, pointer: str, value: Any, choices: tuple[str, ...]) -> Any:
@@ -179,7 +180,7 @@ def _moment(value: str) -> datetime:
 
 
 def _is_web_address(value: Any) -> bool:
-    """Whether a value can be the address of a link for browsers. The platform itself never opens these addresses."""
+    """Whether a value can be the URL of a link for browsers. The platform itself never opens these URLs."""
     if not isinstance(value, str) or len(value) > MAX_ADDRESS or _UNWRITTEN_IN_ADDRESSES.search(value):
         return False
     if _UNSTORABLE.search(value):

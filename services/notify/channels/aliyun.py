@@ -1,12 +1,12 @@
-"""Sends text messages through Alibaba Cloud's `SendSms` (Dysmsapi, version 2017-05-25).
+"""Sends SMS through Alibaba Cloud's `SendSms` (Dysmsapi, version 2017-05-25).
 
 The provider sends only texts that it has approved before, as templates. There is a template for each language and
 purpose, with these variables:
 
 - One-time codes: at most `${code}`. So the template itself says for how long codes are valid.
 - Security notices and recoveries of an account: `${code1}`, `${code2}` and `${code3}`, which form the code to type in.
-- News that asks for something by a certain day: `${day}`.
-- Everything else, such as other news of cases: none, because a variable must not contain a link.
+- A notification that asks for something by a certain day: `${day}`.
+- Everything else, such as other notifications about cases: none, because a variable must not contain a link.
 """
 
 from __future__ import annotations
@@ -106,8 +106,8 @@ _OF_SIGNATURES = ("isv.SMS_SIGN", "isv.SIGN_")
 
 
 class Aliyun:
-    """Sends text messages through Alibaba Cloud. `now` returns the Unix time, with which requests are signed. The
-    provider refuses requests whose time is fifteen minutes off."""
+    """Sends SMS through Alibaba Cloud. `now` returns the Unix time, with which requests are signed. The provider
+    refuses requests whose time is fifteen minutes off."""
 
     name = "aliyun"
     most = 16
@@ -156,8 +156,8 @@ class Aliyun:
         await self._http.aclose()
 
     async def _call(self, action: str, parameters: dict[str, str]) -> dict[str, Any]:
-        """Send a request to the provider and return its answer. The provider wants the parameters in the address, so no
-        error may show this address."""
+        """Send a request to the provider and return its response. The provider wants the parameters in the URL, so no
+        error may show this URL."""
         settings, query = self._settings, query_string(parameters)
         headers = signed_headers(
             settings.aliyun_key_id,

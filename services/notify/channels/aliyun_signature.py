@@ -13,8 +13,8 @@ _NO_BODY = hashlib.sha256(b"").hexdigest()
 
 
 def query_string(parameters: Mapping[str, str]) -> str:
-    """Return the parameters of a request as a query string. The signature and the address must both contain exactly
-    this text."""
+    """Return the parameters of a request as a query string. The signature and the URL must both contain exactly this
+    text."""
     return "&".join(f"{_encoded(name)}={_encoded(value)}" for name, value in sorted(parameters.items()))
 
 

@@ -1,9 +1,10 @@
-"""Reads the settings that name the templates that a provider of text messages has approved.
+"""Reads the settings that name the templates that an SMS provider has approved.
 
 Such a setting names a template in each language: `zh-Hans=1110,zh-Hant=1111,en=1112`. Each provider has one setting for
 each purpose: one-time codes, security notices, recoveries, numbers that have an account already (`taken`), requests to
-act for somebody, news, and news that asks for something by a day. There are others for numbers outside the mainland.
-The names of the settings say which is which: `sms_templates`, `sms_notice_templates`, `sms_abroad_notice_templates`.
+act for somebody, notifications (`news`), and notifications that ask for something by a day. There are others for
+numbers outside the mainland. The names of the settings say which is which: `sms_templates`, `sms_notice_templates`,
+`sms_abroad_notice_templates`.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, in
 _MAINLAND = "+86"
 _PREFIXES = {CODE: "", NOTICE: "notice_", RECOVERY: "recovery_", TAKEN: "taken_", REQUEST: "request_"}
 """For each kind of message, the part of a setting's name that says so: `notice_` in `sms_notice_templates`. Kinds that
-are not listed here are news, with `news_` or `answer_`."""
+are not listed here are notifications, with `news_` or `answer_`."""
 _NEWS, _ANSWER = "news_", "answer_"
 
 _PAIR = re.compile(r"[A-Za-z-]+\s*=\s*\S+")
@@ -66,12 +67,12 @@ def approved_for(message: Message, settings: ProcessSettings, provider: str, pre
 
     For numbers in the mainland, a template that an operator has named for this text comes first. If there is no
     template in the right language, the closest other one is used. If there is none that names the last day for an
-    answer, the one for all news is used.
+    answer, the one for all notifications is used.
     """
     if not is_abroad(message) and (own := message.approved.get(provider)):
         return Approved(own, message.values)
     if message.template in OF_ACCOUNTS:
-        # the template for news speaks of an application
+        # the template for notifications speaks of an application
         return None
     where = "abroad_" if is_abroad(message) else ""
     kind = _PREFIXES.get(message.template, _NEWS)
@@ -88,8 +89,8 @@ def no_template(message: Message) -> Refused:
     """Return the error for a message for which the provider has no template.
 
     Two templates are optional: for numbers that have an account already, and for requests to act for somebody. Without
-    them, such messages are left out, and this does not count as a failure. The same holds for news about an account,
-    which has a template only if an operator has named one.
+    them, such messages are left out, and this does not count as a failure. The same holds for a notification about an
+    account, which has a template only if an operator has named one.
     """
     return (NobodyThere if message.template in (TAKEN, REQUEST, *OF_ACCOUNTS) else Refused)("NotConfigured")
 

@@ -16,7 +16,7 @@ class Article:
     """What a bulletin's post on another site has besides its text.
 
     - `link`: leads to the bulletin, and is different for each version.
-    - `pictures`: their addresses at our API.
+    - `pictures`: their URLs at our API.
     - `reached`: the last step that the provider has done for this article, as `Underway` said it.
     - `is_unclear`: nobody knows whether the provider has done the step after that.
     - `is_wanted`: the post is still needed. If not, no new step is begun.
@@ -47,7 +47,7 @@ class Message:
     - `values`: the parts that change in the text. Providers that send only approved texts need them.
     - `approved`: for each such provider, the approved template, if an operator has set one for this text.
     - `version`: the version of a text that operators have written, or None for a text of this release.
-    - `unsubscribe`: the address that switches such mails off with one request, if people may switch them off.
+    - `unsubscribe`: the URL that switches such mails off with one request, if people may switch them off.
     - `day`: the last day for an answer, if the message asks for one.
     - `desk`: who works on the case. Only channels whose messages are sent by people need it.
     - `how_to_reply`: a line for providers that pass replies on to us.
@@ -101,7 +101,7 @@ class NobodyThere(Refused):
 
 
 class Deferred(NotSent):
-    """Raised when a provider does not take this message now. It may take the same message later, and others now."""
+    """Raised when a provider does not accept this message now. It may accept the same message later, and others now."""
 
 
 class Underway(Deferred):
@@ -124,7 +124,7 @@ class Interrupted(NotSent):
 
 
 class Unanswered(Interrupted):
-    """Raised when a provider has received the whole message and did not answer. It has probably sent the message."""
+    """Raised when a provider has received the whole message and did not respond. It has probably sent the message."""
 
 
 class Unexplained(Interrupted):
@@ -134,11 +134,11 @@ class Unexplained(Interrupted):
 
 class AccountRefused(Interrupted):
     """Raised when a provider refuses a message because of our account, its quota or its set-up. It may still take other
-    messages: only several such answers in a row show that it sends nothing now."""
+    messages: only several such responses in a row show that it sends nothing now."""
 
 
 class Away(NotSent):
-    """Raised when a provider can send no message at all now: it does not answer, or refuses our account. The message
+    """Raised when a provider can send no message at all now: it does not respond, or refuses our account. The message
     itself is not the cause."""
 
 
@@ -146,9 +146,10 @@ class Provider(Protocol):
     """A provider, which sends the messages of one channel.
 
     - `name`: its name in the database and in metrics.
-    - `most`: how many messages it takes at the same time.
-    - `a_minute`: how many messages it takes in a minute, or None without such a limit.
-    - `takes_news`: whether it can also send news, and not only one-time codes and security notices.
+    - `max_concurrent`: how many messages it accepts at the same time.
+    - `per_minute`: its rate limit in messages a minute, or None without such a limit.
+    - `sends_notifications`: whether it can also send notifications about events, and not only one-time codes and
+      security notices.
     """
 
     name: str
@@ -157,8 +158,8 @@ class Provider(Protocol):
     takes_news: bool
 
     async def send(self, message: Message) -> str | None:
-        """Send a message. Return when the provider has taken it, with the id that the provider gave it, if any. Raise
-        `NotSent` if the provider has not taken it."""
+        """Send a message. Return when the provider has accepted it, with the id that the provider gave it, if any.
+        Raise `NotSent` if the provider has not accepted it."""
 
     async def close(self) -> None: ...
 
@@ -181,17 +182,17 @@ class Connected(Protocol):
 
 @runtime_checkable
 class Looks(Protocol):
-    """A provider that can be asked whether it would take a message, without sending one."""
+    """A provider with a health check: it can be asked whether it would accept a message, without sending one."""
 
     name: str
 
     async def look(self) -> None:
-        """Ask the provider whether it would take a message now. Raise `Away` if it would not."""
+        """Check whether the provider would accept a message now. Raise `Unavailable` if it would not."""
 
 
 @dataclass(frozen=True, slots=True)
 class Receipt:
-    """A provider's report on whether a message has arrived.
+    """A delivery receipt: a provider's report on whether a message has arrived.
 
     - `delivery`: our id of the message, which the provider got with it.
     - `reason`: the provider's code if the message did not arrive, and None if it did.

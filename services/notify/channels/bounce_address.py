@@ -1,5 +1,5 @@
-"""Builds the address to which a mail comes back, and says which status codes of mail servers mean that the recipient's
-address is wrong."""
+"""Builds the bounce address of a mail (VERP), and says which SMTP status codes mean that the recipient's address is
+wrong."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ Microsoft's servers send them when the sender has sent too much."""
 
 
 def bounce_address(address: str, delivery: str) -> str:
-    """Return the envelope sender of a mail, the address to which it comes back. This address contains the mail's id, so
+    """Return the envelope sender of a mail, the address to which it bounces. This address contains the mail's id, so
     that a report about the mail names it (VERP)."""
     local, _, domain = address.rpartition("@")
     return f"{local}+{delivery}@{domain}"

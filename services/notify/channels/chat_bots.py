@@ -1,9 +1,9 @@
-"""Sends messages to the group chats of staff, through the robots of WeCom (企业微信), DingTalk (钉钉) and Feishu
-(飞书).
+"""Sends messages to the group chats of staff, through the chat bots ("robots") of WeCom (企业微信), DingTalk (钉钉) and
+Feishu (飞书).
 
-Such a robot is an address that contains a secret. The address also shows which of the three it belongs to. All three
-may answer 200 even if they refuse a message, and then have an error code in the body. Feishu may answer 400 after too
-many requests.
+Such a robot is a webhook URL that contains a secret. The URL also shows which of the three it belongs to. All three may
+respond with 200 even if they refuse a message, and then have an error code in the body. Feishu may respond with 400
+after too many requests.
 """
 
 from __future__ import annotations
@@ -64,7 +64,7 @@ class RobotSettings(ProcessSettings):
 
     @property
     def robot_of(self) -> Mapping[str, str]:
-        """The address of each department's robot, which writes into the group chat of its staff."""
+        """The webhook URL of each department's robot, which writes into the group chat of its staff."""
         return dict(each.split("=", 1) for each in self.staff_robots.get_secret_value().split())
 
 
@@ -92,7 +92,7 @@ class Robots:
             answer = await self._http.post(address, json=body)
             code = _code_of(answer)
         except (httpx2.HTTPError, ValueError, TypeError, AttributeError) as error:
-            # one robot that does not answer says nothing about the others
+            # one robot that does not respond says nothing about the others
             raise Deferred(type(error).__name__) from error
         if code or not answer.is_success:
             raise _failure(robot, answer, code)
@@ -102,8 +102,8 @@ class Robots:
 
 
 def _named(address: str) -> str:
-    """Return the kind of robot for an address that does not belong to WeCom, DingTalk or Feishu itself, but to a proxy
-    in front of them. Its path shows the kind."""
+    """Return the kind of robot for a URL that does not belong to WeCom, DingTalk or Feishu itself, but to a proxy in
+    front of them. Its path shows the kind."""
     path = urlsplit(address).path
     return next((name for part, name in _PATHS.items() if part in path), "wecom")
 
@@ -112,8 +112,8 @@ _PATHS = {"/robot/send": "dingtalk", "/bot/v2/hook/": "feishu"}
 
 
 def _body(robot: str, text: str, address: str, secret: str, now: int) -> tuple[dict[str, Any], str]:
-    """Return the body of the request in the form that this kind of robot expects, and the address to which it is sent.
-    DingTalk needs the signature in the address."""
+    """Return the body of the request in the form that this kind of robot expects, and the URL to which it is sent.
+    DingTalk needs the signature in the URL."""
     if robot == "feishu":
         body: dict[str, Any] = {"msg_type": "text", "content": {"text": text}}
         if secret:
@@ -129,8 +129,8 @@ def _body(robot: str, text: str, address: str, secret: str, now: int) -> tuple[d
 
 
 def _code_of(answer: httpx2.Response) -> int:
-    """Return the error code in the body of a robot's answer, or 0 if there is no error. The HTTP status does not show
-    it. The answer of a proxy may have no code, and then its status counts."""
+    """Return the error code in the body of a robot's response, or 0 if there is no error. The HTTP status does not show
+    it. The response of a proxy may have no code, and then its status counts."""
     try:
         content: dict[str, Any] = answer.json()
         return int(content.get("errcode", content.get("code", 0)))

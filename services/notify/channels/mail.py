@@ -1,4 +1,4 @@
-"""Sends mails over SMTP. Connections stay open while there are mails to send."""
+"""Sends mails over SMTP. Connections are pooled, and stay open while there are mails to send."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ class MailSettings(ProcessSettings):
 
 class Mail:
     """Sends mails through the mail server that the settings name. Each connection has a thread, because smtplib blocks
-    while it waits for an answer."""
+    while it waits for a response."""
 
     name = "mail"
     takes_news = True
@@ -104,8 +104,8 @@ class Mail:
         await loop.run_in_executor(self._threads, self._send, message)
 
     async def look(self) -> None:
-        """Check the mail server: connect, and end the connection again. Raise `Away` if the server does not answer, or
-        refuses our account."""
+        """Health check of the mail server: connect, and end the connection again. Raise `Away` if the server does not
+        respond, or refuses our account."""
         await asyncio.get_running_loop().run_in_executor(self._threads, self._greet)
 
     def _greet(self) -> None:
@@ -152,7 +152,7 @@ class Mail:
         self._idle.append((smtp, time.monotonic()))
 
     def _envelope_sender(self, delivery_id: str) -> str:
-        """Return the address to which this mail comes back if it cannot be delivered. Without the setting
+        """Return the address to which this mail bounces if it cannot be delivered. Without the setting
         `bounce_address`, it is the sender that people see."""
         address = self._settings.bounce_address
         return bounce_address(address, delivery_id) if address else address_of(self._settings.mail_from)

@@ -1,7 +1,7 @@
 """Makes the HTML part of a mail from its plain text.
 
-Mail programs remove style sheets, and some of them choose colours for a dark screen by themselves. So every element has
-its own style, and text and background keep the colours of the reader's program.
+Mail clients remove style sheets, and some of them choose colours for a dark screen by themselves. So every element has
+an inline style, and text and background keep the colours of the reader's client.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ def render_html(text: Text, locale: str, code: str = "") -> str:
         f'<!doctype html>\n<html lang="{locale}">\n<head>\n<meta charset="utf-8">\n'
         '<meta name="viewport" content="width=device-width, initial-scale=1">\n'
         '<meta name="color-scheme" content="light dark">\n'
-        # mail programs must not take a case number for a phone number
+        # mail clients must not take a case number for a phone number
         '<meta name="format-detection" content="telephone=no">\n'
         f'<title>{escape(text.subject)}</title>\n</head>\n<body style="margin:0">\n'
         f'<div lang="{locale}" style="max-width:600px;margin:0 auto;padding:16px;overflow-wrap:anywhere;{_FONT}">\n'
@@ -79,8 +79,7 @@ def _text(lines: list[str]) -> str:
 
 
 def _labelled(line: str) -> str:
-    """Return a line as HTML. If it has the form "words: link", the words become the link, and the address is not
-    shown."""
+    """Return a line as HTML. If it has the form "words: link", the words become the link, and the URL is not shown."""
     found = _WITH_WORDS.fullmatch(line.strip())
     return f'<a href="{escape(found[2])}">{escape(found[1])}</a>' if found else escape(line)
 

@@ -1,4 +1,4 @@
-"""Composes mails as the bytes that are sent to the mail server.
+"""Composes MIME messages: the bytes that are sent to the mail server.
 
 The library `email.message` would do the same, but takes ten times as long, because it parses and folds again each
 header that we make ourselves.
@@ -61,8 +61,8 @@ def _headers(sender: str, message: Message) -> Iterator[str]:
     # prevents automatic replies such as out-of-office messages (RFC 3834, section 5)
     yield "Auto-Submitted: auto-generated\r\n"
     if message.unsubscribe:
-        # a mail program switches such mails off with one request (RFC 8058, section 3.1). No program reads an address
-        # that is encoded or folded
+        # a mail client switches such mails off with one request (RFC 8058, section 3.1). No client reads a URL that is
+        # encoded or folded
         yield f"List-Unsubscribe: <{message.unsubscribe}>\r\n"
         yield "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n"
     yield "MIME-Version: 1.0\r\n"
@@ -87,7 +87,7 @@ def _to(recipient: str) -> str:
 def _subject(subject: str) -> str:
     # a line break, of which Unicode has several, would be an error
     line = " ".join(subject.split())
-    # encode a subject that looks encoded already, because mail programs would decode it
+    # encode a subject that looks encoded already, because mail clients would decode it
     charset = "us-ascii" if line.isascii() and line.isprintable() and "=?" not in line else "utf-8"
     return Header(line, charset, header_name="Subject").encode(linesep="\r\n")
 

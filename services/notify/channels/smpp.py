@@ -1,4 +1,4 @@
-"""Sends text messages through an SMSC (a short message centre), or an operator's gateway, that speaks SMPP 3.4.
+"""Sends SMS through an SMSC (a short message centre), or an operator's gateway, that speaks SMPP 3.4.
 
 One connection stays open, for messages in one direction and receipts in the other. The library asks every half minute
 whether the other side is still there (`enquire_link`), and ends the connection if it is not. Then a new one is opened.
@@ -65,7 +65,7 @@ _CONNECT_MILLISECONDS = 5_000
 _SECONDS = 10.0
 _GOODBYE_SECONDS = 2.0
 _PAUSES = (1.0, 2.0, 5.0, 10.0, 30.0)
-"""The pauses in seconds between attempts to connect. The last one repeats."""
+"""The backoff in seconds between attempts to connect. The last value repeats."""
 
 _WANTED, _NOT_WANTED = 1, 0
 """The values of `registered_delivery`, which says whether we want a receipt for a text message."""
@@ -83,8 +83,8 @@ many messages: `ESME_RMSGQFUL` and `ESME_RTHROTTLED`."""
 
 
 class Smpp:
-    """Sends text messages over SMPP. `take` is called with each receipt, and `hear` with each reply of a person and
-    the number from which it came. `start` opens the connection. Without it, the connection is opened for the first
+    """Sends SMS over SMPP. `on_receipt` is called with each receipt, and `on_reply` with each reply of a person and the
+    number from which it came. `start` opens the connection. Without it, the connection is opened for the first
     message."""
 
     name = "smpp"
@@ -98,7 +98,7 @@ class Smpp:
         self._settings = settings
         self._ids = Ids(lambda report: take(Receipt(None, self.name, report.reason, report.reference)))
         self._hear = hear
-        # codes have places of their own in `Route`, but the SMSC counts all messages together
+        # codes have slots of their own in `Route`, but the SMSC counts all messages together
         self._window = asyncio.Semaphore(self.most)
         self._connecting: asyncio.Task[smpp34.Smsc] | None = None
         self._session: smpp34.Smsc | None = None
@@ -195,7 +195,7 @@ class Smpp:
             self._session = await client.connect()
         except smpp34.SmppError as error:
             await client.stop()
-            # the library reports a refused account in the same way as a missing answer
+            # the library reports a refused account in the same way as a missing response
             raise Away("NoAnswer" if "timed out" in str(error) else "NoConnection") from error
         return self._session
 

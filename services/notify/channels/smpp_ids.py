@@ -1,7 +1,7 @@
-"""Finds out which text message a receipt is about.
+"""Matches SMPP delivery receipts to the SMS that they are about.
 
 An SMSC (short message centre) gives each message an id, and repeats it in the receipt. But some SMSCs write the same id
-in another base there: decimal in the receipt and hexadecimal in the answer to the message (Vonage), or the reverse.
+in another base there: decimal in the receipt and hexadecimal in the response to the message (Vonage), or the reverse.
 Read in the wrong base, it may be the id of another message. So receipts wait until one of them fits the messages of
 this process in only one way.
 """
@@ -26,15 +26,15 @@ them may differ, because they may have another prefix."""
 
 
 class Way(NamedTuple):
-    """How a short message centre writes the ids of messages: `told` is the base of the number in receipts, and `given`
-    its base in the answers to our messages."""
+    """How a short message centre writes the ids of messages: `in_receipt` is the base of the number in receipts, and
+    `in_response` its base in the responses to our messages."""
 
     told: int
     given: int
 
 
 _ALIKE: Final = Way(16, 16)
-"""Says that the short message centre writes an id in the same way in answers and in receipts. Then it does not matter
+"""Says that the short message centre writes an id in the same way in responses and in receipts. Then it does not matter
 in which base it is read."""
 _WAYS: Final = (_ALIKE, Way(10, 16), Way(16, 10))
 
@@ -87,7 +87,7 @@ class Ids:
 
     def take_as_told(self) -> None:
         """Pass on all receipts that still wait, with their ids unchanged. Most short message centres write an id in
-        receipts as in their answers."""
+        receipts as in their responses."""
         waiting, self._waiting = self._waiting, []
         for report, _ in waiting:
             self._take(report)
@@ -131,8 +131,8 @@ class Ids:
         return next(iter(fitting.values())).id if is_one or is_decimal else None
 
     def _write(self, told: str, way: Way) -> str:
-        """Convert the id in a receipt to the form that it had in the short message centre's answer to the message. This
-        is for messages of other processes, whose answers this process does not know."""
+        """Convert the id in a receipt to the form that it had in the short message centre's response to the message.
+        This is for messages of other processes, whose responses this process does not know."""
         value = _value(told, way.told)
         if way == _ALIKE or value is None:
             return told

@@ -1,4 +1,4 @@
-"""Reads the receipts in which an SMSC (short message centre) says whether a text message has arrived.
+"""Parses the SMPP delivery receipts in which an SMSC (short message centre) says whether an SMS has arrived.
 
 Each SMSC writes the text of a receipt differently (SMPP 3.4, appendix B), and some write none. So the id and the state
 of the message are taken from the optional parameters if these have them, and otherwise from the text.

@@ -1,8 +1,8 @@
-"""Splits a text into the parts of a text message, by the rules of 3GPP TS 23.038 and 23.040.
+"""Splits a text into the segments of a concatenated SMS, by the rules of 3GPP TS 23.038 and 23.040.
 
-A text message has room for 160 characters of the GSM alphabet, or for 70 if the text has any other character. A longer
-text is sent in several parts. Each part then begins with a header that tells the phone how to join them, and has less
-room for text. No character is divided between two parts.
+An SMS has room for 160 characters of the GSM alphabet, or for 70 if the text has any other character. A longer text is
+sent in several parts. Each part then begins with a header that tells the phone how to join them, and has less room for
+text. No character is divided between two parts.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""A connection to a mail server over SMTP."""
+"""An SMTP connection to a mail server, with command pipelining."""
 
 from __future__ import annotations
 
@@ -9,29 +9,29 @@ from typing import Any, Final
 
 ANSWER_SECONDS: Final = 10
 _SCANNING_SECONDS: Final = 25
-"""How long we wait for the server's answer after it has got a mail. It may check the mail before it answers (RFC 5321,
-section 4.5.3.2.6). With a longer wait, another process could take over the mail and send it, too."""
+"""How long we wait for the server's response after it has got a mail. It may check the mail before it responds (RFC
+5321, section 4.5.3.2.6). With a longer wait, another process could take over the mail and send it, too."""
 
 _GO_ON: Final = 354
-"""The code with which a server answers `DATA` if it waits for the mail now."""
+"""The code with which a server responds to `DATA` if it waits for the mail now."""
 _TAKEN: Final = (250, 251)
-"""The codes with which a server answers `RCPT TO` if it takes the recipient."""
+"""The codes with which a server responds to `RCPT TO` if it accepts the recipient."""
 
 
 class Line(smtplib.SMTP):
     """An SMTP connection that remembers whether the server may have got the whole mail (`has_mail`). If the connection
     breaks, this says whether the mail may have been sent.
 
-    Most servers take several commands at once (RFC 2920). They then get the sender, the recipient and `DATA` together,
-    so that a mail waits for two answers instead of four. smtplib still gives the commands one by one: those that were
-    sent ahead are not sent again, and only their answers are read.
+    Most servers support pipelining (RFC 2920). They then get the sender, the recipient and `DATA` together, so that a
+    mail waits for two responses instead of four. smtplib still gives the commands one by one: those that were sent
+    ahead are not sent again, and only their responses are read.
     """
 
     has_mail = False
     _following: tuple[str, ...] = ()
     """The commands that can be sent together with the next `MAIL FROM`."""
     _ahead: tuple[str, ...] = ()
-    """The commands that were sent, and whose answers are not read yet."""
+    """The commands that were sent, and whose responses are not read yet."""
 
     def sendmail(self, from_addr: str, to_addrs: Any, msg: Any, *options: Any, **more: Any) -> dict[str, Any]:
         self.ehlo_or_helo_if_needed()
@@ -74,7 +74,7 @@ class Line(smtplib.SMTP):
         super().close()
 
     def _read_rest(self) -> None:
-        """Read the answers to commands that were sent ahead, because the server has refused an earlier one. If the
+        """Read the responses to commands that were sent ahead, because the server has refused an earlier one. If the
         server still waits for the mail and has accepted no recipient, end the mail without content (RFC 2920, section
         3.1).
 

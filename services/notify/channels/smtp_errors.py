@@ -1,8 +1,8 @@
-"""Finds out from a mail server's answer why it did not take a mail.
+"""Classifies SMTP error responses: why a mail server did not accept a mail.
 
 Large providers use one code for many things: 552 means that the mail is too large, that the mailbox is full, or that
-our own quota is used up. So the words of the answer count first, then the status code at their beginning (RFC 3463),
-and the answer's own code last.
+our own quota is used up. So the words of the response count first, then the status code at their beginning (RFC 3463),
+and the response's own code last.
 """
 
 from __future__ import annotations
@@ -19,17 +19,17 @@ _CLOSING: Final = 421
 _NO_SUCH_ADDRESS: Final = (550, 551, 553)
 
 _NEVER_THERE: Final = (559, 563)
-"""The codes with which Alibaba Cloud's DirectMail says that earlier mails to this address came back. It may do so only
+"""The codes with which Alibaba Cloud's DirectMail says that earlier mails to this address bounced. It may do so only
 after it has received the whole mail."""
 
 _NAMES = re.compile(rb"\S*(@|://)\S*")
-"""Finds addresses and links in a server's answer. They are removed before the answer is searched for words, because
+"""Finds addresses and links in a server's response. They are removed before the response is searched for words, because
 they may contain any word."""
 
 _MOST = 1_000
 
 _STATUS = re.compile(rb"5\.\d{1,3}\.\d{1,3}\b")
-"""Finds the status code, such as `5.1.1`, with which most servers begin the text of an answer (RFC 2034)."""
+"""Finds the status code, such as `5.1.1`, with which most servers begin the text of a response (RFC 2034)."""
 
 
 def _words(*patterns: str) -> re.Pattern[bytes]:
@@ -43,7 +43,7 @@ _LATER = _words(
     # QQ Mail says so while a mailbox or our server had too many mails
     r"mailbox unavailable or access den|connection denied",
 )
-"""Words in a server's answer that mean that the same mail may succeed later. They count more than the code, because
+"""Words in a server's response that mean that the same mail may succeed later. They count more than the code, because
 some servers send a final code (5xx) when mails only come too quickly. QQ Mail does so: `550 Ip frequency limited`."""
 
 _FULL = _words(r"(mailbox|inbox|storage|disk)\b.{0,30}(full|quota|limit|space)", r"\bover ?quota")
@@ -63,7 +63,7 @@ _OF_OUR_ACCOUNT = _words(
     r"conform with authentication|authenti\w+ (is )?(required|needed)|\b(log ?in|authenticate) first|need .*\bauth\b",
     r"relay(ing)? (access )?(is )?(denied|not (allowed|permitted)|prohibited)|unable to relay",
 )
-"""Words in a server's answer that mean that our account, its quota or its set-up is the cause. The recipient has
+"""Words in a server's response that mean that our account, its quota or its set-up is the cause. The recipient has
 nothing to do with it, and all other mails would fail, too."""
 
 _OF_THE_SENDER = _words(
@@ -72,13 +72,13 @@ _OF_THE_SENDER = _words(
     # NetEase's codes are about who sends, how often and what
     r"\b(HL|MI|RP|DT|WM):[A-Z]{3}\b",
 )
-"""Words in a server's answer that mean that it refuses the sender or the text. So the answer does not show that the
+"""Words in a server's response that mean that it refuses the sender or the text. So the response does not show that the
 recipient's address is wrong."""
 
 
 def read_answer(code: int, text: bytes | str) -> NotSent:
-    """Return the error that describes why a mail server did not take a mail. `code` and `text` are the server's
-    answer."""
+    """Return the error that describes why a mail server did not accept a mail. `code` and `text` are the server's
+    response."""
     if code == _CLOSING:
         return Interrupted(str(code))
     said = _one_line(text)
@@ -112,6 +112,6 @@ def read_sender_refusal(code: int, text: bytes) -> NotSent:
 
 
 def _one_line(text: bytes | str) -> bytes:
-    """Return the text of a server's answer on one line, without addresses and links."""
+    """Return the text of a server's response on one line, without addresses and links."""
     said = text if isinstance(text, bytes) else text.encode()
     return b" ".join(_NAMES.sub(b"", said[:_MOST]).split())

@@ -1,12 +1,13 @@
-"""Sends text messages through Tencent Cloud's `SendSms` (version 2021-01-11).
+"""Sends SMS through Tencent Cloud's `SendSms` (version 2021-01-11).
 
 The provider sends only texts that it has approved before, as templates. There is a template for each language and
 purpose, with these parameters:
 
 - One-time codes: the code, and for how many minutes it is valid.
 - Security notices and recoveries of an account: three parameters, which form the code to type in.
-- News that asks for something by a certain day: this day.
-- Everything else, such as other news of cases: none, because a parameter may have only few characters and no links.
+- A notification that asks for something by a certain day: this day.
+- Everything else, such as other notifications about cases: none, because a parameter may have only few characters and
+  no links.
 """
 
 from __future__ import annotations
@@ -97,7 +98,7 @@ _NUMBER_REFUSED = (
     "LimitExceeded.PhoneNumberSameContentDailyLimit",
     "FailedOperation.PhoneNumberParseFail",
     "UnsupportedOperation.UnsupportedRegion",
-    # the provider's former spelling
+    # the provider's old spelling
     "UnsupportedOperation.UnsuportedRegion",
 )
 """Error codes that concern only this phone number. It gets no message while the code is valid. Messages to other
@@ -123,8 +124,8 @@ always has the same form."""
 
 
 class Tencent:
-    """Sends text messages through Tencent Cloud. `now` returns the Unix time, with which requests are signed. The
-    provider refuses requests whose time is five minutes off."""
+    """Sends SMS through Tencent Cloud. `now` returns the Unix time, with which requests are signed. The provider
+    refuses requests whose time is five minutes off."""
 
     name = "tencent"
     most = 16

@@ -1,4 +1,4 @@
-"""Finds out whether a provider may have received a request that it did not answer."""
+"""Finds out whether a provider may have received a request to which it did not respond."""
 
 from __future__ import annotations
 
@@ -14,6 +14,6 @@ NOT_SENT: Final = (httpx2.ConnectError, httpx2.ConnectTimeout, httpx2.PoolTimeou
 
 def without_answer(error: httpx2.HTTPError) -> NotSent:
     """Return the error for a message whose request has failed: `Unanswered` if the provider may have sent the message,
-    and `Away` if it has certainly not. A provider that answers with a server error has not sent it."""
+    and `Away` if it has certainly not. A provider that responds with a server error has not sent it."""
     is_known = isinstance(error, (*NOT_SENT, httpx2.HTTPStatusError))
     return (Away if is_known else Unanswered)(type(error).__name__)

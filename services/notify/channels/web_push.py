@@ -1,8 +1,8 @@
-"""Sends notices to people's browsers (web push, RFC 8030).
+"""Sends web push notifications (RFC 8030) to people's browsers.
 
-`Message.address` is the list of a person's browsers as JSON text, as `identity` has it
-(`endpoints.commands.addresses_of`). Each browser has the URL of its push service, and a stranger may have handed in any
-URL. So requests may go only where webhooks may go, and an answer for one browser must not stop the notices for others.
+`Message.address` is the list of a person's browsers as JSON text, as `identity` has it (`push_endpoints.commands`).
+Each browser has the URL of its push service, and a stranger may have handed in any URL. So requests may go only where
+webhooks may go (SSRF protection), and a response for one browser must not stop the notices for others.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ class PushSettings(SendingSettings):
     @property
     def push_networks(self) -> Networks:
         """The private networks to which notices may be sent. In production there are none, because everybody may
-        register a browser with any address."""
+        register a browser with any URL."""
         return () if self.is_production else self.webhook_networks
 
 
@@ -134,7 +134,7 @@ class Push:
 
 
 def _read(result: Result) -> NotSent | None:
-    """Return the error for a push service's answer, or None if the service has taken the notice."""
+    """Return the error for a push service's response, or None if the service has accepted the notice."""
     status = result.status_code
     if status is None:
         return _of_error(result.error or "")
@@ -143,7 +143,7 @@ def _read(result: Result) -> NotSent | None:
     if status in _GONE:
         return NobodyThere(str(status))
     if status in _OUR_FAULT:
-        # our key is wrong, or this browser was added for another key. Only several such answers in a row show which
+        # our key is wrong, or this browser was added for another key. Only several such responses in a row show which
         # (`Route`)
         return Interrupted(str(status))
     if status == HTTPStatus.TOO_MANY_REQUESTS:

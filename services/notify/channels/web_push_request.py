@@ -1,5 +1,5 @@
-"""Builds the request that sends a notice to one browser. The notice is encrypted for this browser alone (RFC 8291), and
-the request is signed with our key (RFC 8292)."""
+"""Builds the web push request that sends a notice to one browser. The notice is encrypted for this browser alone (RFC
+8291), and the request is signed with our key (VAPID, RFC 8292)."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from services.notify.rendering import Text
 
 KEPT_SECONDS = 3 * 24 * 3600
 """How long a push service keeps a notice for a device that is switched off. After that time, the notice is lost, and
-the person still finds the news in the inbox and in mails."""
+the person still finds the message in the inbox and in mails."""
 
 MOST_BYTES = 3_993
 """How many bytes a notice can have at most. This is what is left of the record of 4,096 bytes after its header, its
@@ -44,8 +44,8 @@ _KEY_BYTES = 32
 
 class Signer:
     """Encrypts and signs notices. `private_key` is a private key on the curve P-256, as a number in base64url, which is
-    the form that browsers' libraries use. `contact` is an address (`mailto:` or `https:`) by which a push service can
-    reach us."""
+    the form that browsers' libraries use. `contact` is a URI (`mailto:` or `https:`) by which a push service can reach
+    us."""
 
     def __init__(self, private_key: str, contact: str) -> None:
         key = read_key(private_key)
@@ -57,8 +57,8 @@ class Signer:
         self._push.vapid = _Vapid(private, public)
 
     def request(self, subscription: Mapping[str, Any], text: Text) -> Request:
-        """Return the request that sends a notice to one browser. Raise `addresses.UrlRefused` for an address to which
-        no request may go, or another `ValueError` for keys that no browser has."""
+        """Return the request that sends a notice to one browser. Raise `addresses.UrlRefused` for a URL to which no
+        request may go, or another `ValueError` for keys that no browser has."""
         url = str(subscription["endpoint"])
         endpoint = ssrf_guard.parse(url)
         body, headers = self.sealed(subscription, content_of(text))
@@ -92,7 +92,7 @@ class Request:
     @property
     def owner(self) -> str:
         """The host of the push service. The sender limits how many host names it looks up at once for each owner, so a
-        host that answers slowly delays only its own requests."""
+        host that responds slowly delays only its own requests."""
         return self.target.host
 
     def endpoint(self) -> Endpoint:
@@ -131,7 +131,7 @@ def public_key_of(private_key: str) -> str:
 
 class _Vapid(VAPID):  # type: ignore[misc, unused-ignore]
     """Makes the token that identifies us to a push service. The library's own method cannot be used, because it leaves
-    out the port of the address and takes only mail addresses as a contact."""
+    out the port of the URL and takes only mail addresses as a contact."""
 
     def get_authorization_header(self, endpoint: Any, subscriber: str, expiration: int) -> str:
         port = "" if endpoint.port == _HTTPS_PORT else f":{endpoint.port}"

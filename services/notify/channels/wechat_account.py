@@ -1,5 +1,5 @@
-"""Calls the API of a WeChat official account. Everything that uses the account shares one object, and with it the
-access token."""
+"""A client for the API of a WeChat official account. Everything that uses the account shares one object, and with it
+the access token."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _EARLY_SECONDS = 300
 
 
 class NoAnswer(Away):
-    """Raised when WeChat does not answer a request. It may still have done what the request asked for."""
+    """Raised when WeChat does not respond to a request. It may still have done what the request asked for."""
 
 
 class WechatAccountSettings(ProcessSettings):
@@ -46,14 +46,14 @@ class WechatAccount:
         self._renewing = asyncio.Lock()
 
     async def post(self, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
-        """Send a request to WeChat and return the answer. In the answer, `errcode` may say that WeChat refuses. Raise
-        `Away` if WeChat cannot be used now."""
+        """Send a request to WeChat and return the response. In the response, `errcode` may say that WeChat refuses.
+        Raise `Away` if WeChat cannot be used now."""
         # WeChat keeps escaped characters as they are written, so they are sent as they are
         content = json.dumps(body, ensure_ascii=False).encode()
         return await self._ask(path, content=content, headers={"Content-Type": "application/json"})
 
     async def upload(self, path: str, name: str, content: bytes, **query: str) -> dict[str, Any]:
-        """Send a picture to WeChat, and return WeChat's answer."""
+        """Send a picture to WeChat, and return WeChat's response."""
         return await self._ask(path, query, files={"media": (name, content, "image/jpeg")})
 
     async def close(self) -> None:

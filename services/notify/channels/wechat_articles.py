@@ -1,8 +1,8 @@
 """Publishes bulletins as articles of a WeChat official account.
 
-This takes several steps: an article is written as a draft, then WeChat is asked to publish it, and then it is asked for
-the result. Each step is an attempt of its own, and WeChat's answer is saved before the next step. If a process dies in
-between, we first check what WeChat has, so that a bulletin is published only once.
+This takes several steps: an article is written as a draft, then WeChat is asked to publish it, and then it is polled
+for the result. Each step is an attempt of its own, and WeChat's response is saved before the next step. If a process
+dies in between, we first check what WeChat has, so that a bulletin is published only once.
 """
 
 from __future__ import annotations
@@ -65,8 +65,8 @@ class Articles:
         self._now = now
 
     async def send(self, message: Message) -> str:
-        """Do the next step of publishing or deleting an article. When the article is public, return its id and its
-        address. Until then, raise `Underway` after each step."""
+        """Do the next step of publishing or deleting an article. When the article is public, return its id and its URL.
+        Until then, raise `Underway` after each step."""
         article = message.article
         if article is None:
             raise Refused("NoArticle")
@@ -123,7 +123,7 @@ class Articles:
         raise Underway(f"publishing {task['publish_id']}", POLL_SECONDS)
 
     async def _do_once(self, path: str, body: dict[str, Any]) -> dict[str, Any]:
-        """Send a request to WeChat that must be done only once. If there is no answer, raise `Interrupted`: the next
+        """Send a request to WeChat that must be done only once. If there is no response, raise `Interrupted`: the next
         attempt then first checks whether the request was done."""
         try:
             return _checked(await self._account.post(path, body))

@@ -1,5 +1,5 @@
-"""Converts pictures to the form that WeChat accepts in an article: JPEG below a megabyte, without the data that a
-camera has added."""
+"""Converts pictures to the form that WeChat accepts in an article: JPEG below a megabyte, without a camera's EXIF
+metadata."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Posts bulletins on Weibo, as a short text with a link.
 
-Weibo lets programs share links, but not change, delete or find them. So a post that may have arrived is not tried
+Weibo lets API clients share links, but not change, delete or find them. So a post that may have arrived is not tried
 again.
 """
 
@@ -54,7 +54,7 @@ class Weibo:
         self._http = http
 
     async def send(self, message: Message) -> str:
-        """Post the title of a bulletin with its link. Return the id and the address of the post."""
+        """Post the title of a bulletin with its link. Return the id and the URL of the post."""
         if message.article is None:
             raise Refused("NoArticle")
         if message.article.is_unclear:
@@ -74,8 +74,8 @@ class Weibo:
         await self._http.aclose()
 
     async def _share(self, status: str) -> dict[str, Any]:
-        """Send a post to Weibo and return the answer. If Weibo refuses it, the answer has an error code in its body,
-        whatever the HTTP status is."""
+        """Send a post to Weibo and return the response. If Weibo refuses it, the response has an error code in its
+        body, whatever the HTTP status is."""
         fields = {"access_token": self._settings.weibo_token.get_secret_value(), "status": status}
         try:
             answer = await self._http.post(f"{self._settings.weibo_url}/2/statuses/share.json", data=fields)

@@ -1,2 +1,2 @@
-"""Texts of messages that operators have changed. They are used instead of the texts that come with a release
+"""Custom message templates, which operators have written. They override the templates that come with a release
 (`services/notify/templates`)."""

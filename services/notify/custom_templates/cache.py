@@ -1,5 +1,5 @@
-"""Keeps the texts that operators have published in memory, for code that writes messages. They are at most half a
-minute old."""
+"""An in-memory cache of the templates that operators have published, for code that renders messages. Its TTL is half a
+minute."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ def chosen(published: Mapping[tuple[str, str], Text], event: str, channel: str) 
 
 
 class LiveTexts:
-    """The texts that operators have published. They are read from the database again when they are too old. `now` is a
-    monotonic clock in seconds. All methods may wait for the database."""
+    """Caches the texts that operators have published. They are read from the database again when they are too old.
+    `now` is a monotonic clock in seconds. All methods may wait for the database."""
 
     def __init__(self, database: Database, now: Callable[[], float] = time.monotonic) -> None:
         self._database = database

@@ -1,4 +1,4 @@
-"""The use cases for texts of messages: operators read, check, save and publish them."""
+"""The use cases for custom message templates ("texts"): operators read, validate, save and publish them."""
 
 from __future__ import annotations
 
@@ -105,8 +105,8 @@ def save_text(
 ) -> dict[str, Any]:
     """Save a new version of a text. People get it only after it was published.
 
-    `revision` is the newest version that the author has read, or `SHIPPED`. Raise `TextChanged` if there is a newer one
-    by now. If that has the same text, nothing happens, because a form may be sent twice.
+    Optimistic locking: `revision` is the newest version that the author has read, or `SHIPPED`. Raise `TextChanged` if
+    there is a newer one by now. If that has the same text, nothing happens, because a form may be sent twice.
     """
     _require_place(actor, event, channel)
     _require_own_words(event, channel)

@@ -1,4 +1,4 @@
-"""The entrypoints for operators who change the texts of messages."""
+"""The entrypoints for operators who change message templates."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _AGAIN_SECONDS: Final = 1.0
 
 class WordingKeeper(DependencyProvider):
     """Saves the texts that this release comes with in the database. This happens once in each process, as soon as the
-    database answers."""
+    database is available."""
 
     database = ServiceDatabase()
 

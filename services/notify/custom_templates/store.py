@@ -1,4 +1,5 @@
-"""The table of the texts that operators have written. Each saved text is a new version, and all versions are kept."""
+"""The table of the custom templates ("texts") that operators have written. Each saved text is a new version, and all
+versions are kept."""
 
 from __future__ import annotations
 
@@ -64,12 +65,13 @@ _VERSIONS = text(
 
 
 def take_turns(session: Session, event: str) -> None:
-    """Lock the texts about an event until the transaction ends, so that changes are made one after the other."""
+    """Take an advisory lock on the texts about an event until the transaction ends, so that changes are made one after
+    the other."""
     session.execute(_LOCK, {"event": event})
 
 
 def save(session: Session, saved: Text, author: str) -> int:
-    """Save a text as the next version, and return its number. Call `take_turns` before this in the same transaction."""
+    """Save a text as the next version, and return its number. Call `lock_event` before this in the same transaction."""
     place = {"event": saved.event, "channel": saved.channel}
     said = {"texts": json.dumps(saved.texts), "approved": json.dumps(saved.approved), "author": author}
     return int(session.execute(_SAVE, place | said).scalar_one())

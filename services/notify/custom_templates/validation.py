@@ -1,4 +1,4 @@
-"""Checks the texts that operators want to publish.
+"""Validates the custom templates that operators want to publish.
 
 A text is a Jinja template that may use only a small part of the language: fields and conditions. So nobody can call a
 function, read the attributes of an object, or write a text that never ends.
@@ -67,7 +67,7 @@ def fields_of(event: str) -> tuple[str, ...]:
 
 def require_texts(event: str, texts: object) -> dict[str, dict[str, str]]:
     """Check the texts that an operator has written, and return subject and body in every language. Raise `InvalidInput`
-    with a fault for each text that is wrong."""
+    with an error for each text that is wrong."""
     given = texts if isinstance(texts, Mapping) else {}
     faults = []
     said: dict[str, dict[str, str]] = {}

@@ -25,8 +25,8 @@ log = logging.getLogger(__name__)
 FURTHER: Final = "-further"
 UNATTENDED: Final = "-unattended"
 """Endings in the names of texts about escalations. Texts for operators end in `-further` if the escalation has reached
-their level, and in `-unattended` if nobody in the department has the role that should be told. Texts for staff of the
-department have no ending: `case.escalated`."""
+their level, and in `-unattended` if nobody in the department has the role that should be notified. Texts for staff of
+the department have no ending: `case.escalated`."""
 
 TO_DEPARTMENT: Final = "-department"
 """The ending in the names of texts that go to all officers of a department: a case was passed to the department, or no
@@ -38,8 +38,8 @@ BATCH: Final = 50
 AGAIN_SECONDS: Final = 15
 NOBODY_SECONDS: Final = 3600
 LEASE_SECONDS: Final = 60
-"""For how many seconds a replica may send the messages that it has claimed. After that, another replica may claim
-them."""
+"""The lease: for how many seconds a replica may send the messages that it has claimed. After that, another replica may
+claim them."""
 
 StaffOf = Callable[[str, str | None, str | None], list[str]]
 """A function that returns the accounts of all staff with a certain role, in a department and a region. It may raise
@@ -77,7 +77,7 @@ def note_of_rating(session: Session, envelope: Envelope) -> None:
 
 
 def tell_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
-    """Tell staff about a change in their work. If it is for one officer, they get the message at once. If it is for a
+    """Notify staff of a change in their work. If it is for one officer, they get the message at once. If it is for a
     department, the message is saved until the API has said who its officers are."""
     event = envelope.data
     if not isinstance(event, WorkNotice):
@@ -91,8 +91,8 @@ def tell_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> No
 
 
 def tell_due(database: Database, staff_of: StaffOf, mornings: Mornings) -> None:
-    """Send all saved messages to staff that are due, in batches. A message that cannot be sent now is tried again
-    later, and none is given up."""
+    """Send all saved messages to staff that are due, in batches. A message that cannot be sent now is retried later,
+    and none is discarded."""
     while _tell_batch(database, staff_of, mornings) == BATCH:
         pass
 
@@ -170,7 +170,7 @@ def _plan(
         planned = partial(
             digests.plan, recipient=notice.recipient, region=region, mornings=mornings, is_department=is_department
         )
-        # at the end and in order, because two transactions that tell the same people could otherwise wait for each
+        # at the end and in order, because two transactions that notify the same people could otherwise wait for each
         # other
         at_end(session, f"{WORK_DIGEST} {notice.recipient}", planned)
 

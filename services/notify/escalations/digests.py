@@ -1,4 +1,4 @@
-"""The daily message for staff, which lists everything that was escalated since the last one. It goes to a person or to
+"""The daily digest for staff, which lists everything that was escalated since the last one. It goes to a person or to
 the group chat of a department.
 
 In the inbox, each escalation is shown at once. For the other channels it is saved in a row (`listed-work`, or

@@ -18,8 +18,8 @@ class Escalation:
 
     - `number`: the number of the case. It is empty for a bad rating.
     - `department`: the department that has to act. If the role is that of operators, it is only named in the text.
-    - `told`: the name of the text, which says what has happened: a case or a rating was escalated, or a case was passed
-      to the department.
+    - `told`: the template key, which says what has happened: a case or a rating was escalated, or a case was passed to
+      the department.
     """
 
     event_id: str

@@ -1,1 +1,1 @@
-"""Letters: news on paper, which officers print and post to people."""
+"""Letters: notifications on paper, which officers print and post to people."""

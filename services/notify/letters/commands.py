@@ -49,7 +49,7 @@ class Directory(Protocol):
 def list_letters(database: Database, actor: Actor, directory: Directory) -> dict[str, Any]:
     """Return the letters that the officer can print now, and the batches that are printed but not posted.
 
-    In the answer, `items` are the oldest `MOST` letters, and `more` is how many others wait. Raise `NotPermitted`.
+    In the response, `items` are the oldest `MOST` letters, and `more` is how many others wait. Raise `NotPermitted`.
     """
     office = office_of(actor)
     true, stale = _find_printable(database, office, directory)
@@ -159,8 +159,8 @@ def post_batch(database: Database, actor: Actor, batch: str) -> int:
 
 
 def note_return(database: Database, actor: Actor, number: str, reason: str) -> None:
-    """Save that the post has returned the letter with this number. Its news is then sent on another channel, if there
-    is one.
+    """Save that the post has returned the letter with this number. Its notification is then sent on another channel, if
+    there is one.
 
     Raise `InvalidInput` and `NotPermitted`.
     """

@@ -1,2 +1,2 @@
-"""People's preferences for messages: which topics they get on which channel, their quiet hours, and whether news comes
-in one mail a day or a week."""
+"""People's notification preferences: which topics they get on which channel, their quiet hours, and whether they get a
+daily or weekly digest."""

@@ -1,8 +1,8 @@
-"""Saves people's preferences for messages.
+"""Saves people's notification preferences, and handles unsubscribe links.
 
-The field `channels` switches whole channels on and off. Programs of the first release know only this field. The field
-`topics` says on which channels each topic is sent. It does not change if a program sends only `channels`. So if such a
-program switches a channel off and on again, the same topics are sent on it as before.
+The field `channels` switches whole channels on and off. API clients of the first release know only this field. The
+field `topics` says on which channels each topic is sent. It does not change if a client sends only `channels`. So if
+such a client switches a channel off and on again, the same topics are sent on it as before.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _NONE: Choices = {
 
 
 def get(session: Session, subject: str, time_zone: str) -> Choices:
-    """Return a person's preferences for messages. `locale` in the answer is None if the person has chosen no language.
+    """Return a person's preferences for messages. `locale` in the result is None if the person has chosen no language.
     The argument `time_zone` is used if they have chosen no time zone."""
     row = store.find(session, subject)
     return _present(_chosen(row), _offered(session), time_zone)
@@ -78,8 +78,8 @@ def unsubscribe(session: Session, token: str) -> str:
 
 
 def send_needed_mails_only(session: Session, subject: str) -> None:
-    """Switch off mails about all topics that a person may switch off. News that demands action is still sent on the
-    channels that the person has chosen."""
+    """Switch off mails about all topics that a person may switch off. Notifications that demand action are still sent
+    on the channels that the person has chosen."""
     _switch_mails_off(session, subject, OPTIONAL)
 
 
@@ -104,12 +104,13 @@ def _find_token(session: Session, token: str) -> Any:
 
 def _save(session: Session, subject: str, chosen: Choices, offered: list[str]) -> None:
     store.save(session, subject, chosen)
-    # news that waits is sent at the time that is chosen now. The schedule is locked first, as when a digest is sent
+    # pending notifications are sent at the time that is chosen now. The schedule is locked first, as when a digest is
+    # sent
     digests.plan(session, subject)
     counting = _in_force(chosen, offered)
     without_mail = list(OPTIONAL) if MAIL not in counting["channels"] else _topics_without(counting, MAIL)
     for topic in without_mail:
-        # of several channels, one is enough for news that has waited
+        # of several channels, one is enough for a notification that has waited
         others = (channel for channel in _channels_of(counting, topic) if channel not in (*DEFAULT_CHANNELS, *BY_HAND))
         if channel := next(others, None):
             store.redirect(session, subject, channel, events_of([topic]))

@@ -1,8 +1,8 @@
 """Digests: mails that list what has happened within a day or a week.
 
-News for a digest is saved as a delivery that is never sent by itself. When the digest is due, it gets a delivery of its
-own, and the news refers to that (`listed_in`). So no news is sent twice, and a second attempt to send the digest lists
-the same news.
+A notification for a digest is saved as a delivery that is never sent by itself. When the digest is due, it gets a
+delivery of its own, and the notifications refer to that (`listed_in`). So none is sent twice, and a second attempt to
+send the digest lists the same notifications.
 """
 
 from __future__ import annotations
@@ -47,9 +47,9 @@ _SEND = text(
 
 
 def plan(session: Session, recipient: str) -> None:
-    """Schedule a digest for a person if there is news that waits for one.
+    """Schedule a digest for a person if there are notifications that wait for one.
 
-    The time depends on the oldest news, so that newer news does not delay the digest.
+    The time depends on the oldest notification, so that newer ones do not delay the digest.
     """
     waiting = session.execute(_WAITING, {"recipient": recipient, "listed": LISTED_MAIL}).one_or_none()
     if waiting is None:
@@ -60,15 +60,15 @@ def plan(session: Session, recipient: str) -> None:
 
 
 def send(session: Session, recipient: str) -> None:
-    """Add a delivery for a person's digest, which lists all news that waits for it. Do nothing if there is no such
-    news."""
+    """Add a delivery for a person's digest, which lists all notifications that wait for it. Do nothing if there are
+    none."""
     values = {"digest": str(uuid.uuid4()), "recipient": recipient, "listed": LISTED_MAIL}
     session.execute(_SEND, values | {"event": DIGEST, "channel": DIGEST_MAIL})
 
 
 def move(session: Session, former: str, recipient: str) -> None:
-    """Schedule the digests of a former account for the person's other account, so that the waiting news is listed
-    there."""
+    """Schedule the digests of a previous account for the person's other account, so that the waiting notifications are
+    listed there."""
     for name in DIGESTS:
         scheduled_events.copy(session, name, former, recipient)
     plan(session, recipient)

@@ -54,7 +54,7 @@ class QuietHours:
 
 
 def next_digest(rhythm: str, after: datetime, zone: ZoneInfo, calendar: Calendar | None = None) -> datetime:
-    """Return the first time after `after` at which a digest is due: a morning, or a Monday morning if `rhythm` is
+    """Return the first time after `after` at which a digest is due: a morning, or a Monday morning if `frequency` is
     `WEEK`.
 
     If there is a `calendar`, mornings of days off are left out.

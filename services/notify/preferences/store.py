@@ -1,5 +1,5 @@
-"""The SQL statements for people's preferences for messages, and for the tokens in mails with which they switch a topic
-off."""
+"""The SQL statements for people's notification preferences, and for the unsubscribe tokens in mails with which they
+switch a topic off."""
 
 from __future__ import annotations
 
@@ -13,15 +13,16 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 
 LISTED_MAIL = "listed-mail"
-"""The channel under which news is saved that a person's digest will list. A delivery on this channel is never sent by
-itself."""
+"""The channel under which notifications are saved that a person's digest will list. A delivery on this channel is never
+sent by itself."""
 
 LISTED_WORK = "listed-work"
-"""The channel under which news for an officer is saved until their daily message lists it. That message is then sent on
-the channels that the officer has chosen."""
+"""The channel under which notifications for an officer are saved until their daily message lists them. That message is
+then sent on the channels that the officer has chosen."""
 
 LISTED_CHAT = "listed-staff-robots"
-"""The channel under which news for a department's group chat is saved until the daily message to this chat lists it."""
+"""The channel under which notifications for a department's group chat are saved until the daily message to this chat
+lists them."""
 
 # the row is locked, because two choices at the same time must not undo each other
 _FIND = "SELECT locale, channels, topics, time_zone, quiet_hours, digest FROM preferences WHERE subject = :subject"
@@ -108,12 +109,13 @@ def save(session: Session, subject: str, chosen: Mapping[str, Any]) -> None:
 
 
 def withdraw(session: Session, subject: str, channels: Sequence[str], events: Sequence[str]) -> None:
-    """Delete news that waits to be sent to a person on channels on which they do not want it any more."""
+    """Delete notifications that wait to be sent to a person on channels on which they do not want them any more."""
     session.execute(_WITHDRAW, {"subject": subject, "channels": list(channels), "events": list(events)})
 
 
 def redirect(session: Session, subject: str, channel: str, events: Sequence[str]) -> None:
-    """Let news that waits to be sent to a person by email go by another channel, which they have chosen instead."""
+    """Let notifications that wait to be sent to a person by email go by another channel, which they have chosen
+    instead."""
     values = {"subject": subject, "channel": channel, "events": list(events), "listed": LISTED_MAIL}
     session.execute(_REDIRECT, values)
 
@@ -125,8 +127,8 @@ def wake(session: Session, subject: str) -> None:
 
 
 def offer(session: Session, channels: Sequence[str]) -> None:
-    """Save the channels on which people can get news, so that the preferences offer them. The sender calls this,
-    because it knows which channels have a provider."""
+    """Save the channels on which people can get notifications, so that the preferences offer them. The sender calls
+    this, because it knows which channels have a provider."""
     session.execute(_OFFER, {"channels": list(channels)})
     session.execute(_OFFER_NO_MORE, {"channels": list(channels)})
 

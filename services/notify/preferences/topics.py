@@ -21,11 +21,11 @@ WORK: Final = "work"
 TOPICS: Final = (ACTION, PROGRESS, DRAFTS, RATING, WORK)
 
 OPTIONAL: Final = tuple(topic for topic in TOPICS if topic != ACTION)
-"""The topics that people may switch off. They may also get them in a digest, or after their quiet hours. Only news that
-demands action is not among them."""
+"""The topics that people may switch off. They may also get them in a digest, or after their quiet hours. Only
+notifications that demand action are not among them."""
 
 DIGEST: Final = "digest"
-"""The event type of a digest. A digest may contain news about all topics of `OPTIONAL`."""
+"""The event type of a digest. A digest may contain notifications about all topics of `OPTIONAL`."""
 
 WORK_DIGEST: Final = "work.digest"
 """The event type of the message that staff get once a working day. It lists what has happened since the last one
@@ -33,19 +33,19 @@ WORK_DIGEST: Final = "work.digest"
 
 DIGESTS: Final = (DIGEST, WORK_DIGEST)
 
-# An event demands action if something ends, lapses or is deleted unless the person does something. News for officers
-# may wait, because they find their work in the worklist, and what is overdue there is escalated
+# An event demands action if something ends, lapses or is deleted unless the person does something. Notifications for
+# officers may wait, because they find their work in the worklist, and what is overdue there is escalated
 
 OF_CASES: Final = {
     "case.submitted": PROGRESS,
     "case.accepted": PROGRESS,
     "case.correction-requested": ACTION,
-    # without the photo there is no certificate, so everybody is told, although the case cannot end over it
+    # without the photo there is no certificate, so everybody is notified, although the case cannot end over it
     "case.photo-requested": ACTION,
     "case.corrected": PROGRESS,
     # a decision demands action, because a result has to be collected, and the time for an objection begins on the day
-    # of this message. So `case.closed`, which follows it, is no news. The end of a decision goes the same way, so that
-    # whoever has read the decision also reads that it no longer counts
+    # of this message. So `case.closed`, which follows it, causes no notification. The end of a decision goes the same
+    # way, so that whoever has read the decision also reads that it no longer counts
     "case.approved": ACTION,
     "case.refused": ACTION,
     "case.not-accepted": ACTION,
@@ -100,7 +100,7 @@ REMINDERS: Final = {
 }
 
 OF_ITEMS: Final = {"reminder.apply-now": ACTION}
-"""Events about a service item, for people who have asked to be told about it. There need not be an application."""
+"""Events about a service item, for people who have asked to be notified about it. There need not be an application."""
 
 ASKING: Final = ("case.correction-requested", "case.provisionally-accepted", "reminder.answer-due")
 """Events that ask an applicant for something by a certain day. An applicant who misses that day has to apply again."""
@@ -112,7 +112,7 @@ OF_RATINGS: Final = {
     "rectification.settled": ACTION,
     "rectification.closed": RATING,
     "rater.answered": RATING,
-    # this does not count as `ACTION`, although the matter ends if nobody answers. It goes to everybody who was served
+    # this does not count as `ACTION`, although the ticket ends if nobody answers. It goes to everybody who was served
     # around that time, and most of them need not answer
     "rater.asked": RATING,
 }
@@ -187,8 +187,8 @@ BY_ITSELF: Final = (
     *("message.closed", *DIGESTS),
     *GATHERED,
 )
-"""Events that a clock or a program causes, often at midnight. Messages about them wait until the morning, because the
-recipients may be asleep, and no office is open."""
+"""Events that a timer or an automatic process causes, often at midnight. Messages about them wait until the morning,
+because the recipients may be asleep, and no office is open."""
 
 URGENT: Final = ("account.details-claimed",)
 """Events about which messages are sent at night, too, whoever has caused them: somebody may be trying to take over the
@@ -211,13 +211,13 @@ def is_by_letter(event: str) -> bool:
 
 
 def channels_for(topic: str, offered: Sequence[str]) -> list[str]:
-    """Return those of the `offered` channels on which news about this topic may be sent."""
+    """Return those of the `offered` channels on which notifications about this topic may be sent."""
     return [channel for channel in offered if channel not in BY_HAND or topic in BY_LETTER]
 
 
 def topic_of(event: str) -> str:
-    """Return the topic of an event. An event that has none counts as news that demands action, so that nobody can
-    switch it off by mistake."""
+    """Return the topic of an event. An event that has none counts as one that demands action, so that nobody can switch
+    it off by mistake."""
     return TOPIC_OF_EVENT.get(event, ACTION)
 
 
@@ -262,8 +262,8 @@ STILL_TRUE: Mapping[str, tuple[str, ...]] = {
     "rating.invited": ("closed",),
     "rating.reminded": ("closed",),
 }
-"""For news that is true only for a while, the statuses or decisions of the case in which it is still true. In any
-other, the message is not sent any more. All other news stays true."""
+"""For a notification that is true only for a while, the statuses or decisions of the case in which it is still true. In
+any other, the message is not sent any more. All other notifications stay true."""
 
 ENDED_BY: Mapping[str, tuple[str, ...]] = {
     event: (event, *others)
@@ -288,13 +288,13 @@ ENDED_BY: Mapping[str, tuple[str, ...]] = {
         STEP_DUE: (),
     }.items()
 }
-"""Maps some events to the later events of the same case that replace their news. The state of the case does not show
-this: a case may have been refused, reopened and refused again."""
+"""Maps some events to the later events of the same case that supersede their notifications. The state of the case does
+not show this: a case may have been refused, reopened and refused again."""
 
 
 def is_still_true(event: str, status: str, decision: str | None = None) -> bool:
-    """Whether news is still true of a case with this status and decision. If the decision of a closed case is not
-    known, news of any decision counts as true."""
+    """Whether a notification is still true of a case with this status and decision. If the decision of a closed case is
+    not known, a notification of any decision counts as true."""
     true_with = STILL_TRUE.get(event)
     known = _DECIDED if status == "closed" and decision is None else (decision,)
     return true_with is None or status in true_with or not set(known).isdisjoint(true_with)

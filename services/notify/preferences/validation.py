@@ -1,4 +1,4 @@
-"""Checks the preferences for messages that a person wants to save. All errors are found before anything is saved."""
+"""Validates the notification preferences that a person wants to save. All errors are found before anything is saved."""
 
 from __future__ import annotations
 

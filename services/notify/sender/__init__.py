@@ -1,1 +1,2 @@
-"""The process that sends every message on every channel. It uses neither Nameko, eventlet nor the message broker."""
+"""The delivery worker: the process that sends every message on every channel. It uses neither Nameko, eventlet nor the
+message broker."""

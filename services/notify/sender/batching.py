@@ -1,4 +1,4 @@
-"""Joins questions that many tasks ask the API at the same moment into one request."""
+"""Request batching: joins the lookups that many tasks make in the API at the same moment into one request."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ V = TypeVar("V")
 
 
 class Gathering(Generic[K, V]):
-    """Collects the keys for which many tasks want an answer, and asks for all of them with one call.
+    """Collects the keys that many tasks look up, and fetches all of them with one request.
 
-    `ask` is this call. It may block, because it runs in a thread. If it raises an error, every task that waits for the
-    answer gets this error. Each object has threads of its own, so that codes do not wait while other requests get no
-    answer.
+    `fetch` makes this request. It may block, because it runs in a thread. If it raises an error, every task that waits
+    for the result gets this error. Each object has threads of its own, so that codes do not wait while other requests
+    get no response.
     """
 
     def __init__(self, ask: Callable[[Set[K]], Mapping[K, V]]) -> None:
@@ -32,12 +32,12 @@ class Gathering(Generic[K, V]):
         self._asking: set[asyncio.Task[None]] = set()
 
     async def get(self, key: K) -> V | None:
-        """Return the answer for this key, or None if there is none."""
+        """Return the result for this key, or None if there is none."""
         return await self.ask(key)
 
     def ask(self, key: K) -> asyncio.Future[V | None]:
-        """Ask for this key, and return at once. The result will be the same as that of `get`. So a task can ask for
-        several things before it waits for the first one, and needs no further tasks."""
+        """Submit this key, and return a future at once. The result will be the same as that of `get`. So a task can ask
+        for several things before it waits for the first one, and needs no further tasks."""
         loop = asyncio.get_running_loop()
         if not self._wanted:
             # not at once, so that tasks that have just started can add their keys
@@ -57,7 +57,7 @@ class Gathering(Generic[K, V]):
         except Exception as error:
             for future in wanted.values():
                 future.set_exception(error)
-                # asyncio would log the error if nobody waits for this answer any more
+                # asyncio would log the error if nobody waits for this result any more
                 future.exception()
             return
         for key, future in wanted.items():

@@ -1,8 +1,9 @@
-"""Lets news go by another channel if its own has not worked for a day, for example because the contract with the
-provider has ended. Otherwise, somebody would miss a time limit while their email address works.
+"""Channel fallback: sends a notification on another channel if its own has been down for a day, for example because the
+contract with the provider has ended. Otherwise, somebody would miss a deadline while their email address works.
 
-This is only done for what people must do. All other news waits until the provider works again. Letters take work, so
-they are only written after three days. If no other channel delivers, the news waits on its own again (`fall_back`).
+This is only done for what people must do. All other notifications wait until the provider works again. Letters take
+work, so they are only written after three days. If no other channel delivers, the notification waits on its own again
+(`fall_back`).
 """
 
 from __future__ import annotations
@@ -20,8 +21,8 @@ from services.notify.sender.circuit_breaker import Condition
 
 MOST = 500
 
-# while the same news may still arrive by another channel, it needs no detour. If none of its channels works, it leaves
-# all of them at once. Nobody else may settle it meanwhile (`deliveries.hold`)
+# while the same notification may still arrive by another channel, it needs no fallback. If none of its channels works,
+# it leaves all of them at once. Nobody else may settle it meanwhile (`deliveries.hold`)
 _GIVE_UP = text(
     f"""
     UPDATE deliveries SET status = 'failed', last_error = :outage WHERE id IN (
@@ -56,13 +57,13 @@ _GIVE_UP = text(
 def list_away(
     channels: Mapping[str, Sequence[Provider]], conditions: Mapping[str, Condition], fallbacks: Collection[str]
 ) -> list[str]:
-    """Return those of the `fallbacks` whose providers all do not work now."""
+    """Return those of the `fallbacks` whose providers are all down now."""
     return [name for name in fallbacks if all(conditions[provider.name].failures for provider in channels[name])]
 
 
 def take(session: Session, away: Collection[str], fallbacks: Collection[str]) -> int:
-    """Find urgent news that has waited for a day on one of the channels in `away`, and send it on the next channel.
-    Return how many messages there are. News for which no other channel works stays where it is."""
+    """Find urgent notifications that have waited for a day on one of the channels in `unavailable`, and send them on
+    the next channel. Return how many there are. A notification for which no other channel works stays where it is."""
     working = [channel for channel in fallbacks if channel not in away]
     values = {"away": list(away), "working": working, "urgent": events_of([ACTION]), "most": MOST}
     traits = {

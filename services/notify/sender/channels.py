@@ -37,11 +37,10 @@ _WITH_TEMPLATES = {"tencent": "sms", "aliyun": "aliyun"}
 def open_channels(
     settings: SenderSettings, take: Callable[[Receipt], None], hear: Callable[[str, str], None]
 ) -> Mapping[str, Sequence[Provider]]:
-    """Return the providers of each channel, the preferred one first. If a channel has no provider, its messages are
-    given up.
+    """Return the providers of each channel, the preferred one first. If a channel has no provider, its messages fail.
 
-    Some providers report over a connection of their own. Then `take` is called with each receipt, and `hear` with each
-    reply of a person.
+    Some providers report over a connection of their own. Then `on_receipt` is called with each receipt, and `on_reply`
+    with each reply of a person.
     """
     sms: Mapping[str, Callable[[], Provider]] = {
         "tencent": lambda: Tencent(settings, _client()),
@@ -80,14 +79,14 @@ def _open_push(settings: SenderSettings) -> Push:
 
 
 def fallbacks(channels: Mapping[str, Sequence[Provider]]) -> list[str]:
-    """Return the channels on which news is sent if another channel could not deliver it. Channels without a provider
-    for news are left out."""
+    """Return the channels on which a notification is sent if another channel could not deliver it. Channels without a
+    provider for notifications are left out."""
     return [name for name in FALLBACKS if any(provider.takes_news for provider in channels[name])]
 
 
 def warn_of_silence(settings: SenderSettings) -> None:
-    """Write a warning to the log if some people would not be told that their application needs an answer from them. An
-    officer then has to call each of them."""
+    """Write a warning to the log if some people would not be notified that their application needs an answer from them.
+    An officer then has to call each of them."""
     if not settings.sms_order:
         log.warning(
             "people who have only a phone are not told about their applications: set up a provider of text messages"

@@ -1,7 +1,8 @@
-"""Knows which providers can be used now. All replicas of the sender share this knowledge in a table.
+"""A circuit breaker and a rate limit for each provider. All replicas of the sender share their state in a table.
 
-A provider that does not work rests: it gets no messages for a while, each time for longer. Then it gets one message,
-and the others only when it has taken this one. A provider with a limit for each minute gets no more messages than that.
+A provider that is down gets no messages for a while, each time for longer (backoff). Then it gets one message as a
+probe, and the others only when it has accepted this one. A provider with a rate limit gets no more messages a minute
+than that.
 """
 
 from __future__ import annotations
@@ -15,17 +16,17 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 
 REST_SECONDS = (1, 2, 5, 10, 30)
-"""For how many seconds a provider that does not work gets no messages: the first time, the second time, and so on. The
-last value repeats."""
+"""For how many seconds a provider that is down gets no messages: the first time, the second time, and so on. The last
+value repeats."""
 
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """Says whether a provider can be used now. After a failure it rests: it gets no messages for some seconds.
+    """Says whether a provider can be used now. After a failure we back off: it gets no messages for some seconds.
 
-    - `failures`: how often in a row it had to rest.
-    - `rests_for`: for how many more seconds it rests.
-    - `allowance`: how many more messages it takes now, or None for any number.
+    - `failures`: how often in a row we had to back off.
+    - `rests_for`: for how many more seconds the backoff lasts.
+    - `allowance`: how many more messages its rate limit allows now, or None for any number.
     """
 
     failures: int = 0
@@ -37,8 +38,8 @@ class Condition:
         return self.rests_for > 0
 
     def places(self, most: int, in_hand: int) -> int:
-        """Return how many more messages this provider may get now. `most` is how many it takes at the same time, and
-        `in_hand` how many are being sent to it already."""
+        """Return how many more messages this provider may get now. `max_concurrent` is how many it takes at the same
+        time, and `in_flight` how many are being sent to it already."""
         if self.is_resting:
             return 0
         free = max(0, 1 - in_hand) if self.failures else most
@@ -81,7 +82,7 @@ class Providers:
         session.execute(_ADD, {"names": sorted(self._limits)})
 
     def look(self, session: Session) -> dict[str, Condition]:
-        """Return the condition of each provider. If a provider has a limit, the rows stay locked until the transaction
+        """Return the state of each provider. If a provider has a rate limit, the rows stay locked until the transaction
         ends, so that no two replicas use the same part of the limit."""
         statement = _HOLD if any(self._limits.values()) else _LOOK
         conditions = {}
@@ -99,20 +100,20 @@ class Providers:
         return conditions
 
     def spend(self, session: Session, used: Mapping[str, int]) -> None:
-        """Count the messages that each provider gets against its limit for each minute. Call this in the same
-        transaction as `look`."""
+        """Count the messages that each provider gets against its rate limit. Call this in the same transaction as
+        `read_states`."""
         for name in sorted(used):
             if self._limits[name]:
                 session.execute(_SPEND, {"name": name, "spent": self._spent[name] + used[name]})
 
 
 def rest(session: Session, away: Mapping[str, float]) -> None:
-    """Save that these providers do not work, so that they get no messages for a while. `away` has the seconds for which
-    each provider has asked to get none. It rests at least for that time."""
+    """Save that these providers are down, so that they get no messages for a while. `unavailable` has the seconds for
+    which each provider has asked to get none. The backoff lasts at least that long."""
     for name in sorted(away):
         session.execute(_REST, {"name": name, "asked": away[name], "rests": list(REST_SECONDS)})
 
 
 def heal(session: Session, names: Collection[str]) -> None:
-    """Save that these providers work again, because they have taken a message."""
+    """Save that these providers work again, because they have accepted a message."""
     session.execute(_HEAL, {"names": sorted(names)})

@@ -11,7 +11,7 @@ from services.notify.deliveries import Way
 
 @dataclass(frozen=True, slots=True)
 class Listed:
-    """One piece of news that a digest lists."""
+    """One notification that a digest lists."""
 
     event: str
     number: str | None
@@ -21,7 +21,7 @@ class Listed:
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """A delivery that this process has claimed. It may try to send it until `locked_until`.
+    """A delivery that this process has claimed. It may try to send it until `locked_until`, the end of its lease.
 
     - `attempts`: how many attempts there were, this one included.
     - `text_version`: the version of the text, if an operator tests one. Otherwise, it is found when the message is
@@ -29,13 +29,13 @@ class Claim:
     - `quiet`: the recipient's quiet hours.
     - `zone`: the time zone that the recipient has chosen.
     - `happened_at`: the time of the event.
-    - `is_over`: later news of the same case has taken the place of this one.
-    - `waits_until`: set if earlier news of the same case waits for the morning.
+    - `is_over`: a later notification of the same case has superseded this one.
+    - `waits_until`: set if an earlier notification of the same case waits for the morning.
     - `token`: switches off the topic, if the recipient may do so.
-    - `listed`: the news in a digest.
-    - `reference`: what the provider has answered at an earlier attempt.
+    - `listed`: the notifications in a digest.
+    - `reference`: what the provider has returned at an earlier attempt.
     - `is_unclear`: nobody knows the result of the last attempt. Its process or connection died, or our code did not
-      understand the answer.
+      understand the response.
     - `unanswered`: the number of attempts after which the message may have been sent.
     - `codes_ahead`: for a text message, the challenges whose codes wait to be sent, to any phone.
     - `correlation_id`: the id of the request that caused the message.

@@ -1,7 +1,7 @@
 """Finds the text and the address of each delivery. Both are looked up when it is sent, and never stored here.
 
-There are several kinds of deliveries, such as news of an event, one-time codes and security notices. They differ only
-in where the text and the address come from, and in how long we try to send them.
+There are several kinds of deliveries, such as notifications about events, one-time codes and security notices. They
+differ only in where the text and the address come from, and in their retry policy.
 """
 
 from __future__ import annotations
@@ -64,9 +64,9 @@ class NoAddress(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Patience:
-    """How often we try to send a message. `pauses` are the seconds before the second and each further attempt. If
-    `ends` is true, the delivery is given up after the last of them. Otherwise, the last pause repeats until the message
-    is not needed any more."""
+    """The retry policy of a message. `pauses` are the backoff in seconds before the second and each further attempt. If
+    `ends` is true, the delivery fails after the last of them. Otherwise, the last pause repeats until the message is
+    not needed any more."""
 
     pauses: tuple[int, ...]
     ends: bool
@@ -118,7 +118,7 @@ def _address_of_case(standing: Standing | None, channel: str) -> str:
 
 
 class News:
-    """Finds the text and the address for news of events, which is sent to people with an account.
+    """Finds the text and the address for notifications about events, which are sent to people with an account.
 
     The event says what has happened. What the person has to do, until when and where, is read from the API when the
     message is sent.
@@ -133,7 +133,8 @@ class News:
     ) -> None:
         self._contacts = Gathering(directory.contacts)
         self._standings = Gathering(directory.standings)
-        # asked for separately, because another service answers for messages, and news of cases must not wait for it
+        # fetched separately, because another service provides the messages, and notifications about cases must not wait
+        # for it
         self._messages = Gathering(directory.standings)
         self._names = Gathering(lambda items: {item: directory.item_names(item) for item in items})
         self._base_url = base_url
@@ -146,7 +147,7 @@ class News:
         # a request does not wait for the morning without an address, so that an officer is asked to call at once
         if claim.event not in ASKING:
             require_awake(claim, self._night)
-        # asked for before the rest, because each of them waits for another service
+        # requested before the rest, because each of them waits for another service
         asked = self._contacts.ask(claim.recipient)
         pieces = await self._pieces(claim)
         contact = await asked
@@ -246,7 +247,7 @@ class News:
         return self._texts.of(claim.event, claim.way.channel)
 
     async def sent(self, claim: Claim) -> None:
-        """Do nothing, because news needs no further step after it was sent."""
+        """Do nothing, because a notification needs no further step after it was sent."""
 
 
 class Trials(News):
@@ -271,8 +272,8 @@ class Trials(News):
 
 
 class ForStaff(News):
-    """Finds the text and the address for messages to the group chat of a department's staff. `robots` has the address
-    of each department's robot, which writes into the chat."""
+    """Finds the text and the address for messages to the group chat of a department's staff. `robots` has the webhook
+    URL of each department's robot, which writes into the chat."""
 
     patience = Patience((5, 60, 600, 3600), ends=True)
 

@@ -1,4 +1,4 @@
-"""Writes the mail of a digest: the subject and the link of each message that it lists."""
+"""Renders the mail of a digest: the subject and the link of each message that it lists."""
 
 from __future__ import annotations
 

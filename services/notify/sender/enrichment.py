@@ -1,5 +1,5 @@
-"""Adds data to deliveries that are about to be sent: the token with which the recipient can switch off the topic, and
-the news that a digest lists. Each is read once for all deliveries."""
+"""Enriches deliveries that are about to be sent with the unsubscribe token for the topic, and with the notifications
+that a digest lists. Each is read once for all deliveries."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from services.notify.preferences.store import tokens_of
 from services.notify.preferences.topics import ACTION, DIGEST, DIGESTS, topic_of
 from services.notify.sender.claims import Claim, Listed
 
-# a digest that an operator sends again leaves out the news that has gone on another channel meanwhile
+# a digest that an operator sends again leaves out the notifications that have gone on another channel meanwhile
 _LISTED = text(
     f"""
     SELECT CAST(digest.id AS text) AS digest, listed.event, listed.number, listed.item, listed.department
@@ -43,7 +43,7 @@ def complete(session: Session, claims: Sequence[Claim]) -> list[Claim]:
 
 def _optional_topic(claim: Claim) -> str | None:
     """Return the topic that the recipient can switch off with a link in the mail. Return None if there is nothing to
-    switch off: for news that demands action, for one-time codes and for security notices."""
+    switch off: for notifications that demand action, for one-time codes and for security notices."""
     if claim.event == DIGEST:
         return DIGEST
     topic = topic_of(claim.event)

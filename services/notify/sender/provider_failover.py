@@ -1,4 +1,4 @@
-"""Chooses the provider for each message: the first one of the channel that takes it."""
+"""Provider failover: sends each message through the first provider of its channel that accepts it."""
 
 from __future__ import annotations
 
@@ -38,15 +38,15 @@ class RefusesAll(Deferred):
 
 
 class Resting(Away):
-    """Raised when a message was not given to a provider, because the provider did not work a moment ago."""
+    """Raised when a message was not given to a provider, because the provider was down a moment ago."""
 
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """Says what became of a message that was offered to providers: either `provider` has taken it and has given it the
-    id `reference`, or `error` says why none has. If all three are None, there was no time left.
+    """Says what became of a message that was offered to providers: either `provider` has accepted it and has given it
+    the id `reference`, or `error` says why none has. If all three are None, there was no time left.
 
-    `away` has the providers that did not work, each with the seconds for which it has asked to get no messages.
+    `unavailable` has the providers that were down, each with the seconds for which it has asked to get no messages.
     """
 
     provider: str | None = None
@@ -57,13 +57,13 @@ class Passage:
 
 class Route:
     """Gives each message to a provider. `channels` has the providers of each channel, the preferred one first. The
-    sender keeps `conditions` up to date."""
+    sender keeps `states` up to date."""
 
     def __init__(self, channels: Mapping[str, Sequence[Provider]]) -> None:
         everyone = [provider for each in channels.values() for provider in each]
         self._channels = channels
         self.conditions = {provider.name: Condition() for provider in everyone}
-        # codes have places of their own, so that they do not wait for other messages
+        # codes have slots of their own, so that they do not wait for other messages
         self._places = {
             (provider.name, is_urgent): asyncio.Semaphore(provider.most)
             for provider in everyone
@@ -94,7 +94,7 @@ class Route:
                             # the message is not the cause, so it waits until the account works again
                             error = Away(error.reason)
                     errors.append(error)
-                    # after a code without an answer the next provider is tried, because people would rather get a code
+                    # after a code without a response the next provider is tried, because people would rather get a code
                     # twice than wait
                     if isinstance(error, Deferred | Interrupted) and not (is_urgent and isinstance(error, Unanswered)):
                         break
@@ -102,7 +102,7 @@ class Route:
 
     async def _try(self, provider: Provider, message: Message) -> str | None:
         condition = self.conditions[provider.name]
-        # after a rest one message tries the provider, and the others take the next one
+        # after the backoff one message probes the provider, and the others take the next one
         if condition.is_resting or (condition.failures and provider.name in self._probing):
             raise Resting("resting")
         said = SaidBy.of(provider, message)
@@ -129,8 +129,8 @@ class Route:
         return RefusesAll(error.reason) if len(refused) >= MOST_REFUSED or self.conditions[name].failures else error
 
     def _shows_outage(self, name: str, error: NotSent) -> bool:
-        """Whether an error shows that a provider does not work, so that it gets no messages for a while. A single
-        interrupted message does not show it, because the message may be the cause. Several in a row do."""
+        """Whether an error shows that a provider is down, so that it gets no messages for a while. A single interrupted
+        message does not show it, because the message may be the cause. Several in a row do."""
         if isinstance(error, Interrupted):
             self._interrupted[name] = (self._interrupted[name] + 1) % MOST_INTERRUPTED
             is_known = isinstance(error, AccountRefused) and self.conditions[name].failures > 0

@@ -30,12 +30,12 @@ STAFF: Final = "staff"
 """The kind of deliveries that go to the group chat of a department's staff."""
 
 JUST_NOW: Final = timedelta(minutes=15)
-"""For this time after an event, news of it is also sent at night. The person who has caused the event is surely still
-awake."""
+"""For this time after an event, a notification of it is also sent at night. The person who has caused the event is
+surely still awake."""
 
 QUIET, NIGHT = "quiet", "night"
-"""The reasons why a delivery waits: for the end of quiet hours, or for the end of the night. Later news of the same
-case may overtake a delivery that waits for quiet hours, but not one that waits for the morning."""
+"""The reasons why a delivery waits: for the end of quiet hours, or for the end of the night. A later notification of
+the same case may overtake a delivery that waits for quiet hours, but not one that waits for the morning."""
 
 
 class Quiet(Exception):
@@ -71,7 +71,7 @@ def _fill_the_day(quiet: QuietHours, night: Night, claim: Claim, morning: dateti
 
 def _morning(claim: Claim, night: Night | None, now: datetime) -> datetime | None:
     if claim.waits_until is not None:
-        # otherwise the news of a case would not be sent in order
+        # otherwise the notifications of a case would not be sent in order
         return claim.waits_until
     if night is None or not _waits_at_night(claim, now):
         return None

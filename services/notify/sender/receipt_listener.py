@@ -1,4 +1,4 @@
-"""Saves the receipts of providers that report over a connection of their own, and not to the gateway."""
+"""Saves the delivery receipts of providers that report over a connection of their own, and not to the gateway."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ _DATABASE_SECONDS = 5.0
 
 
 class Receiving:
-    """Saves receipts in the background. The provider gets its answer before a receipt is saved. So if the process dies
-    in between, the receipt is lost, and the message stays `sent`."""
+    """Saves receipts in the background. The provider gets its acknowledgement before a receipt is saved. So if the
+    process dies in between, the receipt is lost, and the message stays `sent`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

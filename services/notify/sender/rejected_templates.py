@@ -1,8 +1,8 @@
-"""Keeps messages back whose text a provider refuses, for example because a template is mistyped.
+"""Holds back messages whose template or text a provider rejects, for example because a template is mistyped.
 
-Only messages with this text wait, and all others are sent. Once a minute, one of the waiting messages is sent as a test
-whether the provider takes the text again. The refused texts are also saved in a table, which operators see, and by
-which replicas tell each other what they have found out.
+Only messages with this text wait, and all others are sent. Once a minute, one of the waiting messages is sent as a
+probe whether the provider accepts the text again. The refused texts are also saved in a table, which operators see, and
+by which replicas share what they have found out.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ log = logging.getLogger(__name__)
 
 REST_SECONDS: Final = 60.0
 TRYING_SECONDS: Final = 15.0
-"""How many seconds the other messages with a refused text wait while one of them is sent as a test. No provider takes
-longer to answer."""
+"""How many seconds the other messages with a refused text wait while one of them is sent as a probe. No provider takes
+longer to respond."""
 
 MOST_UNEXPLAINED: Final = 5
 """How many messages with the same text a provider may refuse in a row with a code that we do not know. After that, we
@@ -57,7 +57,7 @@ class RefusedTexts:
 
     def require_taken(self, said: SaidBy) -> None:
         """Raise `TextRefused` if the provider refuses this text. Once a minute, raise nothing, so that one message is
-        sent as a test."""
+        sent as a probe."""
         if said not in self._reasons:
             return
         if self._now() < self._rests_until[said]:

@@ -1,4 +1,5 @@
-"""Decides what happens after an attempt to send a message: it counts as sent, is tried again, or is given up."""
+"""The retry policy: decides after an attempt to send a message whether it counts as sent, is retried with backoff, or
+fails."""
 
 from __future__ import annotations
 
@@ -21,12 +22,12 @@ NO_ADDRESS = "no-address"
 many people have only a phone, and some have nothing. They get the message on the next channel, or at the counter."""
 
 PAUSE_SECONDS = 60.0
-"""The pause after the first attempt that a provider has not answered. Each further pause is ten times as long."""
+"""The pause after the first attempt to which a provider has not responded. Each further pause is ten times as long."""
 
 BEHIND_CODE_SECONDS = 5.0
 
 MOST_UNANSWERED = 3
-"""How many attempts may end without an answer of the provider. After that, the message is given up."""
+"""How many attempts may end without a response from the provider. After that, the message fails."""
 
 _WORDS = {
     "NotWanted": EXPIRED,
@@ -57,7 +58,7 @@ def outcome_of(claim: Claim, passage: Passage, version: int | None, patience: Pa
     if isinstance(error, Unanswered):
         return _after_silence(claim, error)
     if isinstance(error, TextRefused):
-        # a digest waits for its text, because it is one email and its news would be many messages
+        # a digest waits for its text, because it is one email and its notifications would be many messages
         if has_fallbacks and may_go_otherwise(claim) and claim.way.kind == NEWS:
             return Outcome(FAILED, error=code_of(error))
         return again(claim, code_of(error), patience, _until_text_is_tried(claim, patience))
@@ -87,9 +88,9 @@ def _after_silence(claim: Claim, error: Unanswered) -> Outcome:
 
 
 def _until_text_is_tried(claim: Claim, patience: Patience) -> float | None:
-    """Return how many seconds a message waits before its refused text is tried again. News waits until an operator has
-    corrected the text. Other messages, such as one-time codes, cannot wait so long. Return None if there is no further
-    attempt."""
+    """Return how many seconds a message waits before its refused text is tried again. A notification waits until an
+    operator has corrected the text. Other messages, such as one-time codes, cannot wait so long. Return None if there
+    is no further attempt."""
     if claim.way.kind == NEWS:
         return TEXT_SECONDS
     pause = patience.after(claim.attempts)
@@ -97,9 +98,9 @@ def _until_text_is_tried(claim: Claim, patience: Patience) -> float | None:
 
 
 def may_go_otherwise(claim: Claim) -> bool:
-    """Whether a message that could not be delivered may be sent on another channel. This is so only for news and for
-    digests. It is not so for news on an extra channel, because it was also sent on the channels that people have
-    chosen."""
+    """Whether a message that could not be delivered may be sent on another channel. This is so only for notifications
+    and for digests. It is not so for a notification on an extra channel, because it was also sent on the channels that
+    people have chosen."""
     return claim.way.kind in OF_ACCOUNTS and claim.way.channel not in EXTRA_CHANNELS
 
 

@@ -1,5 +1,5 @@
-"""Tells the gateway what people reply to a text message. This is for providers that report replies over a connection
-of their own."""
+"""Forwards people's SMS replies to the gateway. This is for providers that report replies over a connection of their
+own."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ LONGEST: Final = 20
 """How many characters a reply may have. Longer ones are ignored: a rating is one digit, and nobody should read anything
 else."""
 PAUSES: Final = (5.0, 60.0, 600.0)
-"""The pauses in seconds between attempts to tell the gateway about a reply."""
+"""The backoff in seconds between attempts to forward a reply to the gateway."""
 
 
 class Replies:
-    """Passes people's replies on to the gateway. The provider gets its answer before that. So if the process dies in
-    between, the reply is lost."""
+    """Passes people's replies on to the gateway. The provider gets its acknowledgement before that. So if the process
+    dies in between, the reply is lost."""
 
     def __init__(self, api: Api, provider: str) -> None:
         self._api = api

@@ -1,5 +1,5 @@
-"""Checks regularly whether the mail server works: every five minutes while there is nothing to send, and more often
-after a failure.
+"""The periodic health check of the mail server: every five minutes while there is nothing to send, and more often after
+a failure.
 
 Other providers are not checked, because they count each request, and some take money for it. Whether they work is known
 only from the messages that were sent.

@@ -1,4 +1,4 @@
-"""Checks whether a message still concerns its recipient, because it may have waited."""
+"""Checks whether a message has become stale while it waited, or still concerns its recipient."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ from services.notify.sender.quiet_hours import STAFF
 _OF_THE_OFFICER = ("work.escalated", "work.escalating")
 
 NOTICE_AGE: Final = timedelta(days=1)
-"""How old news may be that is sent on an extra channel, or to a group chat."""
+"""How old a notification may be that is sent on an extra channel, or to a group chat."""
 
 
 def is_too_late(claim: Claim, now: datetime | None = None) -> bool:
-    """Whether a message is too old to be sent, and only repeats what other channels have told already. When a provider
-    works again after a month, nobody needs the notices of that month."""
+    """Whether a message is too old to be sent, and only repeats what other channels have delivered already. When a
+    provider works again after a month, nobody needs the notices of that month."""
     is_addition = claim.way.kind == STAFF or (claim.way.kind == NEWS and claim.way.channel in EXTRA_CHANNELS)
     return is_addition and (now or clock.now()) - (claim.happened_at or claim.created_at) > NOTICE_AGE
 
 
 def is_still_with(topic: Topic, recipient: str) -> bool:
-    """Whether a case is still with the staff who are told about it. For a text to one officer, this is the officer
+    """Whether a case is still with the staff who are notified about it. For a text to one officer, this is the officer
     `recipient`. For other texts, it is the department. A step of the applicant must still be theirs to confirm."""
     standing = topic.standing
     if topic.event == STEP_DUE:

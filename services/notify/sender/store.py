@@ -1,4 +1,4 @@
-"""The SQL statements with which the sender claims deliveries and saves what became of them."""
+"""The SQL statements with which the sender claims deliveries with a lease, and saves their outcomes."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from services.notify.sender.enrichment import complete
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It
 # does not wait for one that waits for the end of quiet hours, because it may be urgent; for a letter that is to be
 # printed, because both are printed together; or for one whose text an operator has to correct. If the earlier one waits
-# for the morning, the later one is claimed, and then waits until the morning, too. The limit is for each word of `Way`,
-# so that many mails do not delay a code
+# for the morning, the later one is claimed, and then waits until the morning, too. The limit is for each
+# `DeliveryType`, so that many mails do not delay a code
 _CLAIM = Prepared(
     "claim",
     """
@@ -96,7 +96,7 @@ _TAKE_BACK = text(
     """
 )
 
-# A new process may be a new version in which the fault is corrected
+# A new process may be a new version in which the bug is fixed
 _TRY_FAULTY = text(
     """
     UPDATE deliveries SET next_attempt_at = now()
@@ -105,9 +105,9 @@ _TRY_FAULTY = text(
 )
 
 # After its lease a claim may belong to another replica; then only the outcome "sent" is still right. A message after
-# which a provider was away goes to the end of the queue. It may be the cause itself, so another one must try the
-# provider after the rest. A message that has only found the provider resting keeps its place. One that is given up
-# keeps the time of its last attempt
+# which a provider was down goes to the end of the queue. It may be the cause itself, so another one must try the
+# provider after the backoff. A message that has only found the provider in its backoff keeps its place. One that has
+# failed keeps the time of its last attempt
 _SETTLE = text(
     """
     UPDATE deliveries AS d
@@ -153,7 +153,7 @@ _PENDING = text(
 def claim(session: Session, places: Mapping[str, int], lease_seconds: int) -> list[Claim]:
     """Claim deliveries that are due, the oldest first. Those that other replicas have claimed are left out.
 
-    `places` says how many deliveries may be claimed for each kind and channel (`Way.word`).
+    `slots` says how many deliveries may be claimed for each kind and channel (`DeliveryType.stored_value`).
     """
     values = {"words": list(places), "places": list(places.values()), "lease": lease_seconds}
     found = _CLAIM.execute(session, values).mappings().all()
@@ -175,7 +175,7 @@ def take_back(session: Session, words: Collection[str], lease_seconds: int) -> N
 
 
 def try_faulty(session: Session) -> None:
-    """Let the messages be tried again at once that could not be sent because of an error in our program."""
+    """Let the messages be tried again at once that could not be sent because of a bug in our code."""
     session.execute(_TRY_FAULTY)
 
 

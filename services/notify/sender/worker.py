@@ -1,13 +1,13 @@
-"""Sends every message on every channel.
+"""The delivery worker, which sends every message on every channel.
 
 Deliveries are claimed in one transaction, sent outside of any, and their outcomes are saved in another. So any number
 of these processes may run. There are five kinds of failure:
 
-- The message or its address is the cause: it is tried again later or given up.
+- The message or its address is the cause: it is retried later, or fails.
 - The text is the cause: only messages with that text wait (`refused_texts`).
 - A mail server refuses everybody: then no address is the cause, and mails wait until it takes one again.
-- The provider does not work: it gets no messages for a while, and the next provider of the channel takes the message.
-  If there is none, the message waits, and the attempt does not count.
+- The provider is down: it gets no messages for a while, and the next provider of the channel takes the message. If
+  there is none, the message waits, and the attempt does not count.
 - The API cannot say what to send: all messages wait.
 """
 
@@ -76,14 +76,14 @@ TURN_SECONDS = 0.5
 takes fewer requests to the API and the database. One-time codes do not wait for this."""
 
 API = "api"
-"""The name under which the gateway's API is listed in the table of providers. While the API does not answer, nothing
-can be sent, because texts and addresses come from there."""
+"""The name under which the gateway's API is listed in the table of providers. While the API is down, nothing can be
+sent, because texts and addresses come from there."""
 
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
-    """What an attempt to send a delivery has shown: its outcome, and in `away` the providers that did not work, each
-    with the seconds for which it has asked to get no messages.
+    """What an attempt to send a delivery has shown: its outcome, and in `unavailable` the providers that were down,
+    each with the seconds for which it has asked to get no messages.
 
     `is_needless` means that the recipient cannot get messages on this channel at all, so the delivery is removed.
     `desk` says who sends the message by hand.
@@ -103,7 +103,7 @@ class DeliverySender(Sending[Claim, Attempt]):
 
     - `channels`: the providers of each channel, the preferred one first.
     - `contents`: for each kind of delivery, the object that finds its text and its address.
-    - `fallbacks`: the channels on which news is sent that was given up on another one.
+    - `fallbacks`: the channels on which a notification is sent that has failed on another one.
     - `mark_unreachable`: called with the accounts whose email address does not exist, each with the time of the mail
       that was refused.
     """
@@ -167,12 +167,13 @@ class DeliverySender(Sending[Claim, Attempt]):
         return claims
 
     def _free_places(self, conditions: Mapping[str, Condition], busy: Mapping[str, int], most: int) -> dict[str, int]:
-        """Return how many more deliveries this process may claim, for each kind and channel (`Way.word`)."""
+        """Return how many more deliveries this process may claim, for each kind and channel
+        (`DeliveryType.stored_value`)."""
         places: dict[str, int] = {}
         for channel, each in self._channels.items():
             words = [Way(kind, channel).word for kind in self._contents]
             in_hand = sum(busy.get(word, 0) for word in words)
-            # a channel without a provider takes all messages, and gives them up
+            # a channel without a provider takes all messages, and fails them
             free = max((conditions[provider.name].places(most, in_hand) for provider in each), default=most)
             places |= {word: max(0, min(free, MOST_EACH - busy.get(word, 0))) for word in words}
         return places
@@ -280,7 +281,7 @@ class DeliverySender(Sending[Claim, Attempt]):
                 await self._mark_unreachable()
             await self._confirm(contents, claim)
         elif isinstance(passage.error, NobodyThere) and may_go_otherwise(claim):
-            # the channel has no text for this news, so the next one is tried
+            # the channel has no text for this notification, so the next one is tried
             raise NoAddress
         elif isinstance(passage.error, NobodyThere) or (
             found.template == TAKEN and isinstance(passage.error, TextRefused)
@@ -305,8 +306,8 @@ class DeliverySender(Sending[Claim, Attempt]):
             log.exception("delivery %s was sent, but the API could not be told", claim.id)
 
     async def _mark_unreachable(self) -> None:
-        """Tell the API which accounts have an email address that does not exist. If that fails, it is repeated when the
-        next news cannot be sent there."""
+        """Report to the API which accounts have an email address that does not exist. If that fails, it is repeated
+        when the next notification cannot be sent there."""
         wrong, self._wrong = self._wrong, {}
         if not wrong:
             return

@@ -1,4 +1,5 @@
-"""Finds out whether enough people could have given an anonymous rating, so that nobody can tell who has.
+"""Anonymity sets (k-anonymity): finds out whether enough people could have given an anonymous rating, so that nobody
+can tell who has.
 
 These are the people who were served in the week before the rating or at any time since, and have not rated that service
 under their names. People who were served today do not count: departments get no rating on its first day, so they would
@@ -64,8 +65,8 @@ class Crowds:
     def hide(self, waiting: Waiting, told: AnonymousRating, contacts: Collection[str] = CONTACTS) -> bool:
         """Return whether enough people could have given a rating, so that nobody can tell who has.
 
-        Only people are counted who were served where `told` says, and in one of the ways in `contacts`, for example at
-        a counter.
+        Only people are counted who were served where `disclosed` says, and in one of the ways in `contacts`, for
+        example at a counter.
         """
         if self.served_at is None:
             return True

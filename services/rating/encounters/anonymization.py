@@ -1,10 +1,10 @@
-"""Removes the connection between anonymous ratings and the times when their authors were served.
+"""Anonymizes ratings: detaches anonymous ratings from their encounters, the times when their authors were served.
 
 This happens in the night after the last day on which a rating could be changed. From then on, the department can read
-and answer it, and it counts in the public figures of the month of this night.
+and answer it, and it counts in the public statistics of the month of this night.
 
 A rating keeps only those facts about its encounter, such as the hall, that enough people share. "Enough" is the
-smallest count that the public figures show. If fewer people were served in the whole department, the rating is held
+smallest count that the public statistics show. If fewer people were served in the whole department, the rating is held
 back until there are more.
 """
 

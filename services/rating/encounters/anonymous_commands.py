@@ -47,12 +47,12 @@ def save(
     encounter: str | None = None,
     rater: str | None = None,
 ) -> dict[str, Any]:
-    """Save an anonymous rating of a service encounter or of a place. Return it with the code by which its author finds
+    """Save an anonymous rating of a service encounter or of a venue. Return it with the code by which its author finds
     the department's answer. This code cannot be read again later."""
     code, opinion = readable_codes.new(), opinion_of(rating, tx.actor.channel)
     found = find_pressure(tx, opinion, origin)
     burst = burst_detection.kind_in(each.kind for each in found)
-    # an auditor looks at the whole burst, so its ratings need no marks of their own
+    # an auditor reviews the whole burst, so its ratings need no marks of their own
     signs = () if burst else tuple(found)
     until = tx.now + CHANGEABLE
     saved = Waiting(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)

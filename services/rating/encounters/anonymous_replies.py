@@ -28,7 +28,7 @@ def get_anonymous_rating(tx: Transaction, code: str) -> dict[str, Any]:
     followed = queries.get_for_rater(tx, rating.id) or {"history": [], "actions": []}
     answers = [entry["text"] for entry in followed["history"] if entry["text"] and entry["role"] != "citizen"]
     pictures = [stored(tx, rating.id, each) for each in list_of_opinions(tx.session, [rating.id]).get(rating.id, ())]
-    # only ratings of a place can belong to a burst
+    # only ratings of a venue can belong to a burst
     held = burst_detection.state_of(tx.session, _hash_of(code)) if rating.place else None
     more = {"answers": answers, "actions": followed["actions"], "pictures": pictures, "held": held}
     return anonymous_view(rating) | more

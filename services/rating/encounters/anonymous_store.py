@@ -24,9 +24,9 @@ from services.rating.rating_record import Opinion
 
 @dataclass(frozen=True, slots=True)
 class AnonymousRating:
-    """An anonymous rating as the department sees it.
+    """An anonymous rating as the department sees it. `said` is its content, and `place` its venue.
 
-    The item and the hall are given only if enough people were served there to hide who has rated. A rating of a place
+    The item and the hall are given only if enough people were served there to hide who has rated. A rating of a venue
     has no item.
     """
 
@@ -96,7 +96,7 @@ def find(session: Session, code_hash: str) -> AnonymousRating | None:
 
 
 def list_place_names(session: Session, places: Collection[str]) -> dict[str, dict[str, str]]:
-    """Return the names of places in each language, by the ids of the places."""
+    """Return the names of venues in each language, by their ids."""
     return {row.id: row.name for row in session.execute(_PLACE_NAMES, {"places": list(places)})}
 
 

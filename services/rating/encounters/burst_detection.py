@@ -1,11 +1,11 @@
-"""Bursts: unusually many ratings of a place, which one program may have sent. They count only after an auditor has
-looked at them.
+"""Burst detection against ballot stuffing: unusually many ratings of a venue, which one bot may have sent. They count
+only after an auditor has reviewed them.
 
-A place has no cases, so nobody knows who was there, and everybody who has the address of its poster can rate it. A
-browser gets a cookie with the form, and rates once a day. So the limits count what visitors do not do:
+A venue has no cases, so nobody knows who was there, and everybody who has the URL on its poster can rate it. A browser
+gets a cookie with the form, and rates once a day. So the rate limits count what visitors do not do:
 
 - `WITHOUT_COOKIE`: ratings from browsers that have not kept this cookie.
-- `OF_ADDRESS`: ratings from one network address. A hall may have one address for all its visitors. So a queue of a
+- `OF_IP_ADDRESS`: ratings from one IP address. A hall may have one IP address for all its visitors. So a queue of a
   hundred people who leave at the same time is no burst.
 
 A rating within the limits counts like any other. One beyond them waits in its row in `waiting_ratings`, whose `burst`
@@ -77,13 +77,13 @@ _FORGET = text("DELETE FROM waiting_ratings WHERE burst = :refused AND until <= 
 
 
 def kind_in(signs: Iterable[str]) -> str | None:
-    """Return the kind of burst to which a rating belongs, by the names of the limits that it has reached. Return None
-    if it counts at once."""
+    """Return the kind of burst to which a rating belongs, by the names of the rate limits that it has reached. Return
+    None if it counts at once."""
     return next((sign for sign in signs if sign in KINDS), None)
 
 
 def hold(session: Session, rating: str, kind: str) -> None:
-    """Let a rating wait until an auditor has looked at its burst."""
+    """Let a rating wait until an auditor has reviewed its burst."""
     session.execute(_HOLD, {"id": rating, "kind": kind})
 
 
@@ -113,7 +113,7 @@ def count_bursts(tx: Transaction) -> int:
 def check_burst(tx: Transaction, place: str, kind: str, ratings: int, is_counted: bool) -> None:
     """Save what an auditor has decided about a burst: whether its ratings count. They do so from the next night on.
 
-    `ratings` is how many the auditor has seen. Those that have arrived since wait for another look.
+    `ratings` is how many the auditor has seen. Those that have arrived since wait for another review.
     """
     require_auditor(tx, "check_burst")
     if type(ratings) is not int or ratings < 1:

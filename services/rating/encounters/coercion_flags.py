@@ -1,5 +1,5 @@
-"""Marks ratings that may have been given under pressure, so that an auditor looks at them. The ratings themselves do
-not change."""
+"""Flags ratings that may have been given under pressure, so that an auditor reviews them. The ratings themselves do not
+change."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ from services.rating.transaction import Transaction
 RAISED, CLERKS_BROWSER = "raised", "clerks-browser"
 
 OF_WINDOW: Final = Rule("burst-of-window", 10, timedelta(minutes=3))
-"""The limit for ratings of one window in a short time. A window cannot serve more people. So if there are more ratings,
-people who were not served have probably given some of them."""
+"""The rate limit for ratings of one window in a short time. A window cannot serve more people. So if there are more
+ratings, people who were not served have probably given some of them."""
 
 OF_BROWSER: Final = Rule("burst-of-browser", 5, timedelta(minutes=30))
 
@@ -126,7 +126,7 @@ def _buckets(tx: Transaction, opinion: Opinion, origin: Origin) -> Iterator[Buck
     if opinion.place and origin.is_new:
         yield Bucket(burst_detection.WITHOUT_COOKIE, _hash(opinion.place))
     if opinion.place and (address := request_context.address.get()):
-        # with a secret, because all addresses could be tried to find the one behind a plain hash
+        # with a secret, because all IP addresses could be tried to find the one behind a plain hash
         secret = tx.settings.rpc_secret.get_secret_value()
         from_there = f"{opinion.place} {rate_limits.subscriber(address)}"
         yield Bucket(burst_detection.OF_ADDRESS, hmac.digest(secret.encode(), from_there.encode(), "sha256").hex())

@@ -40,7 +40,7 @@ from services.rating.transaction import Transaction
 
 def keep_encounter(tx: Transaction, envelope: Envelope) -> None:
     """Save a new entry in the history of a case as an encounter, if the applicant was served in it. It joins the public
-    figures at night."""
+    statistics at night."""
     event = envelope.data
     assert isinstance(event, CaseEvent)  # noqa: S101 - on_event selects by type
     if not is_encounter(event.type, event.to_data()):

@@ -1,8 +1,8 @@
-"""Keeps anonymous ratings while their authors can still change them. Each is one row, which names its encounter, the
-time when the author was served.
+"""Stores pending anonymous ratings while their authors can still change them. Each is one row, which names its
+encounter, the time when the author was served.
 
 In the night after that, `detaching` removes the row. Only a mark is left, so that the encounter cannot be rated again.
-The mark is a hash with a secret that is in no database, so only the services can tell to which encounter it belongs.
+The mark is an HMAC with a secret that is in no database, so only the services can tell to which encounter it belongs.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from services.rating.transaction import Transaction
 class Waiting:
     """An anonymous rating that its author can still change.
 
-    - `encounter`: the id that the rating would have if it was given under a name. A visit to a place has none.
+    - `encounter`: the id that the rating would have if it was given under a name. A visit to a venue has none.
     - `account`: may change the rating until `until`. It is None if somebody has rated with the code of their case, and
       then nobody can change it.
     - `code_hash`: the hash of the code by which the author finds the department's answer.
@@ -128,7 +128,7 @@ def waiting_of(row: Row[Any]) -> Waiting:
 
 
 def values_of(waiting: Waiting) -> dict[str, Any]:
-    """Return a waiting rating as values for the row in which it is saved. `waiting_of` turns such a row into an object
+    """Return a pending rating as values for the row in which it is saved. `pending_of` turns such a row into an object
     again."""
     own = {name: getattr(waiting, name) for name in _OWN}
     return anonymous_store.values_of(waiting.rating) | own | {"pressure": json.dumps(waiting.pressure)}

@@ -78,7 +78,7 @@ def _followed_view(tx: Transaction, rectification: Any, *, is_own: bool) -> dict
 
 
 def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
-    """Return one page of the anonymous ratings of the officer's department. They show the item, the hall or place, and
+    """Return one page of the anonymous ratings of the officer's department. They show the item, the hall or venue, and
     the month."""
     if not department_queries.may_read(tx.actor):
         raise NotPermitted("list_anonymous_ratings")

@@ -1,4 +1,4 @@
-"""The content of a rating: the score, the comment and what was ticked. This module also checks it."""
+"""The content of a rating: the score, the comment and what was ticked. This module also validates it."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Said:
 
 def require_said(given: Mapping[str, Any], contact: str, *, is_anonymous: bool) -> Said:
     """Check and return the content of a rating. `contact` says how the person was served. Raise `InvalidInput` for the
-    first fault.
+    first error.
 
     An anonymous rating may not name a window or a person, because the department sees only its item, hall and month.
     """

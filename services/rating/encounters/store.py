@@ -129,8 +129,8 @@ _IS_RATED = text(
 
 @dataclass(frozen=True, slots=True)
 class Rating:
-    """A rating that somebody gave under their name. `encounter` is the entry of the case that was rated, or None for
-    the rating of the closed case."""
+    """A rating that somebody gave under their name. `said` is its content. `encounter` is the entry of the case that
+    was rated, or None for the rating of the closed case."""
 
     number: str
     encounter: int | None

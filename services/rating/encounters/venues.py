@@ -1,6 +1,7 @@
-"""Places where people are served without a case: a clinic, a care home, an information desk.
+"""Venues where people are served without a case: a clinic, a care home, an information desk. Tables and RPC methods
+call them places.
 
-Officers of a department manage the places in their region, and print a poster for each. People who scan the poster rate
+Officers of a department manage the venues in their region, and print a poster for each. People who scan the poster rate
 their visit of that day.
 """
 
@@ -79,7 +80,7 @@ def add_place(tx: Transaction, name: Mapping[str, Any], region: object, hall: ob
 
 
 def remove_place(tx: Transaction, place: str) -> None:
-    """Remove a place from the list, so that nobody can rate it any more. Its ratings are kept."""
+    """Remove a venue from the list, so that nobody can rate it any more. Its ratings are kept."""
     values = _require_officer(tx, "remove_place") | {"id": str(place), "now": tx.now}
     if not domain.is_name(place) or tx.session.execute(_REMOVE, values).one_or_none() is None:
         raise NotFound("place", str(place)[:MAX_CODE])
@@ -93,13 +94,13 @@ def list_places(tx: Transaction, cursor: str | None, limit: int | None) -> dict[
 
 
 def get_place(tx: Transaction, place: str) -> dict[str, Any]:
-    """Return a place where people are served without a case, with the reasons that they can tick. Everybody may read
+    """Return a venue where people are served without a case, with the reasons that they can tick. Everybody may read
     it."""
     return _view(_require_place(tx, place)) | {"reasons": reasons_view(VISIT)}
 
 
 def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Origin) -> dict[str, Any]:
-    """Save the rating of today's visit to a place, once for each browser. It is always anonymous, because visitors are
+    """Save the rating of today's visit to a venue, once for each browser. It is always anonymous, because visitors are
     not signed in."""
     visited = _require_place(tx, place)
     if not origin.browser:
@@ -129,7 +130,7 @@ def _require_place(tx: Transaction, place: object) -> Place:
 
 
 def _require_officer(tx: Transaction, action: str) -> dict[str, str | None]:
-    """Return the department and the area whose places the officer may manage. Raise `NotPermitted` for everybody but
+    """Return the department and the area whose venues the officer may manage. Raise `NotPermitted` for everybody but
     officers."""
     actor = tx.actor
     if actor.department is None or actor.act is not None or not actor.has_role("officer"):

@@ -1,5 +1,5 @@
-"""Keeps anonymous ratings for which too few people were served to hide who has rated. They can no longer be changed,
-and wait until enough people were served.
+"""Withholds anonymous ratings for which too few people were served to hide who has rated. They can no longer be
+changed, and wait until enough people were served.
 
 Until then, even the name of the department could tell who has rated. So the whole rating is encrypted with the secret
 of the services, and cannot be read in the database or in a backup.
@@ -44,7 +44,7 @@ def add(tx: Transaction, ratings: Collection[Waiting]) -> None:
 
 def list_all(tx: Transaction) -> list[Waiting]:
     """List the anonymous ratings that have to wait, because too few people were served to hide who has rated. Those
-    that were encrypted with a former secret cannot be read any more and are left out."""
+    that were encrypted with a previous secret cannot be read any more and are left out."""
     return _opened(tx, tx.session.execute(_LIST))
 
 

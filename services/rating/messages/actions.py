@@ -1,7 +1,7 @@
 """What staff and writers can do with a message to a department, with one function for each action.
 
 Messages about the same thing can be merged. An action on one then also applies to those that were merged into it, and
-all their writers are told.
+all their writers are notified.
 """
 
 from __future__ import annotations
@@ -273,7 +273,7 @@ def _merge(acting: Acting) -> None:
         store.save(acting.tx.session, replace(message, merged_into=target.id))
     store.save(acting.tx.session, replace(_with_own_limit(acting.matter, acting.message), merged_into=target.id))
     leading = _with_own_limit(target, store.load(acting.tx.session, target.id))
-    # a writer who has been told of one delay already is not told of another one
+    # a writer who has been notified of one delay already is not notified of another one
     store.save(acting.tx.session, replace(leading, is_prolonged=leading.is_prolonged or acting.message.is_prolonged))
     matters.share_limit(acting.tx, target, acting.matter)
     tell(acting.tx, acting.take(), MessageMerged)

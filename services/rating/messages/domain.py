@@ -156,8 +156,8 @@ def _is_left(action: str, matter: Matter, message: Message) -> bool:
 
 
 def require_writer(actor: Actor) -> str:
-    """Return the account of the writer of a message. People can write only for themselves, and programs cannot write at
-    all. Raise `NotPermitted` for them."""
+    """Return the account of the writer of a message. People can write only for themselves, and API clients cannot write
+    at all. Raise `NotPermitted` for them."""
     if not actor.subject or actor.act is not None or actor.subject == actor.client:
         raise NotPermitted("write_message")
     return actor.subject
@@ -172,7 +172,7 @@ def require_writer_at_counter(actor: Actor) -> str:
 
 
 def require_written(message: Mapping[str, Any]) -> Written:
-    """Check a new message and return its content. Raise `InvalidInput` with every fault."""
+    """Validate a new message and return its content. Raise `InvalidInput` with every error."""
     faults: list[Fault] = []
 
     def read(said: object, pointer: str, *, needed: bool, most: int = MAX_TEXT) -> str | None:

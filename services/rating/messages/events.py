@@ -1,4 +1,4 @@
-"""Adds the events by which writers and staff are told about messages to departments."""
+"""Adds the events to the outbox by which writers and staff are notified about messages to departments."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from services.rating.transaction import Transaction
 
 
 def tell(tx: Transaction, matter: Matter, event: type[MessageEvent]) -> None:
-    """Add the event by which the writer of a message is told what has happened. It has no text, because people read
-    that on the page of the message."""
+    """Add the event by which the writer of a message is notified of what has happened. It has no text, because people
+    read that on the page of the message."""
     if matter.asker is None:
         return
     told = event(notice=str(uuid.uuid4()), message=matter.id, department=matter.department or "-", account=matter.asker)
@@ -23,8 +23,8 @@ def tell(tx: Transaction, matter: Matter, event: type[MessageEvent]) -> None:
 
 
 def tell_escalated(tx: Transaction, matter: Matter) -> None:
-    """Add the event by which staff are told that an overdue message has reached the next level of escalation. It goes
-    to those who supervise overdue work."""
+    """Add the event by which staff are notified that an overdue message has reached the next level of escalation. It
+    goes to those who supervise overdue work."""
     level = matter.due_stage - OVERDUE
     if level > len(tx.settings.escalations):
         # the settings had more levels when this event was scheduled

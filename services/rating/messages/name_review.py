@@ -1,7 +1,7 @@
-"""Shows officers the names in a text before they publish it.
+"""Lets officers review the personal names in a text before they publish it.
 
-A process of its own finds them (`chassis.domain.masking`), which takes half a second. So it only runs if the officer
-may publish the message now, never in a transaction, and once for the same texts.
+A subprocess finds them (`chassis.domain.masking`), which takes half a second. So it only runs if the officer may
+publish the message now, never in a transaction, and once for the same texts.
 """
 
 from __future__ import annotations

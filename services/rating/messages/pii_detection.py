@@ -1,4 +1,5 @@
-"""Finds words in a text that may identify somebody, so that an officer checks them before the text is published.
+"""Detects personal data (PII): finds words in a text that may identify somebody, so that an officer checks them before
+the text is published.
 
 It is better to find too many words than too few, because the officer decides.
 """

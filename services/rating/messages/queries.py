@@ -47,7 +47,7 @@ def list_standing(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
     """Return the status of messages and the departments that handle them. Notices to staff need this. Unknown messages
     are left out.
 
-    Raise `NotPermitted` for everybody but the platform's own program that sends notices.
+    Raise `NotPermitted` for everybody but the platform's own API client that sends notices.
     """
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("list_message_standing")
@@ -97,7 +97,7 @@ def require_matter(tx: Transaction, message_id: str) -> Matter:
 
 
 def require_readable(actor: Actor, matter: Matter | None) -> Matter:
-    """Return `matter` if it is a message that the actor may read.
+    """Return `ticket` if it is a message that the actor may read.
 
     Officers of other departments and regions get `NotPermitted`, because the message may have been theirs before it was
     passed on. For everybody else, raise `NotFound`, as if there were no such message.
@@ -163,7 +163,7 @@ def list_work(
 ) -> dict[str, Any]:
     """List the open messages for which the officer is competent, the most urgent first, without their texts.
 
-    In the answer, `closed` says how many messages were closed with each outcome in the last `COUNTED_DAYS` days. The
+    In the response, `closed` says how many messages were closed with each outcome in the last `COUNTED_DAYS` days. The
     argument `name` is the officer's own name, which is saved for their colleagues.
     """
     listed = _list_open(tx, shown, cursor, limit)

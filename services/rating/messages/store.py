@@ -81,7 +81,8 @@ _LIST_PUBLISHED = text(
 
 
 def take_turns(session: Session, key: str) -> None:
-    """Lock a key until the transaction ends, so that transactions with the same key run one after the other."""
+    """Take an advisory lock on a key until the transaction ends, so that transactions with the same key run one after
+    the other."""
     session.execute(_TAKE_TURNS, {"key": key})
 
 

@@ -1,5 +1,4 @@
-"""Saves new messages to departments. This module checks them, limits how many one person can write, and saves each only
-once."""
+"""Saves new messages to departments, with validation, a rate limit for each person, and idempotency keys."""
 
 from __future__ import annotations
 
@@ -29,7 +28,7 @@ from services.rating.tickets.views import matter_view
 from services.rating.transaction import Transaction
 
 WRITING: Final = Rule("messages", 10, timedelta(minutes=6))
-"""The limit for messages and further questions of one person: ten at once, and then ten in an hour."""
+"""The rate limit for messages and further questions of one person: ten at once, and then ten in an hour."""
 
 _MAX_KEY: Final = 255
 
@@ -116,7 +115,8 @@ def _write(
 
 
 def require_tries(tx: Transaction, writer: str) -> None:
-    """Count one more message or question of this writer. Raise `TooManyAttempts` if they have reached the limit."""
+    """Count one more message or question of this writer. Raise `TooManyAttempts` if they have reached the rate
+    limit."""
     refused = rate_limits.take(tx.session, [Bucket(WRITING, hashlib.sha256(writer.encode()).hexdigest())], tx.now)
     if refused:
         rate_limits.reached.labels(WRITING.name).inc()
@@ -140,7 +140,7 @@ def _digest(written: Written, case: Mapping[str, Any] | None, department: object
 
 
 def join_writer(session: Session, envelope: Envelope) -> None:
-    """Give the messages of a former account to the account that the same person has now, so that they get the
+    """Give the messages of a previous account to the account that the same person has now, so that they get the
     answers."""
     joined = envelope.data
     assert isinstance(joined, AccountsJoined)  # noqa: S101 - on_event selects by type

@@ -28,7 +28,7 @@ MOST: Final = 3
 """How many pictures a rating, a message or a further question can have."""
 
 SENDING: Final = Rule("pictures", 30, timedelta(minutes=2))
-"""The limit for uploads of pictures by one person, or from one address if the person is not signed in."""
+"""The rate limit for uploads of pictures by one person, or from one IP address if the person is not signed in."""
 
 _PART: Final = re.compile(r"[0-9]{12}-[0-9a-f]{16}")
 _SHA256: Final = re.compile(r"[0-9a-f]{64}")
@@ -51,8 +51,8 @@ def begin(tx: Transaction) -> dict[str, Any]:
 
 
 def complete(tx: Transaction, picture: object, received: dict[str, Any]) -> None:
-    """Save where the gateway has stored an uploaded picture. Only the gateway calls this, so a fault in `received` is
-    an error in our code."""
+    """Save where the gateway has stored an uploaded picture. Only the gateway calls this, so an invalid `received` is a
+    bug in our code."""
     values = {name: received.get(name) for name in ("part", "length", "sha256")}
     length = values["length"]
     is_right = (

@@ -1,7 +1,8 @@
 """The table of pictures. Their bytes are in the gateway's file store.
 
-A picture belongs to the text that it came with. `matter` is the id of the message or of the rectification, or the id of
-the rating (`Opinion.id`) if no rectification follows it. These three kinds of ids cannot be mistaken for each other.
+A picture belongs to the text that it came with. The column `matter` has the id of the message or of the rectification,
+or the id of the rating (`Opinion.id`) if no rectification follows it. These three kinds of ids cannot be mistaken for
+each other.
 
 A row never has the sender. Once the picture is used, the row has no time either, because an anonymous rating may have
 it.
@@ -131,7 +132,7 @@ def list_of_opinions(session: Session, opinions: Collection[str]) -> dict[str, l
 
 
 def get(session: Session, matter: str, picture: str) -> Any:
-    """Return the row of a picture, or None. `matter` is the id of what the picture belongs to. For a picture of a
+    """Return the row of a picture, or None. `owner_id` is the id of what the picture belongs to. For a picture of a
     rectification, the id of the rating also works."""
     return session.execute(_GET, {"opinion": matter, "id": picture}).one_or_none()
 

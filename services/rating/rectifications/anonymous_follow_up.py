@@ -1,4 +1,5 @@
-"""Asks people who have rated anonymously whether they are satisfied now, although nobody knows who they are.
+"""The follow-up of anonymous ratings: asks people who have rated anonymously whether they are satisfied now, although
+nobody knows who they are.
 
 On the first night of a month, everybody who may have given such a rating gets the same notice: all people whom the
 department has served or invited to rate, whether they have rated or not. Those who have rated can read the answer, and

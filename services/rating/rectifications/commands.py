@@ -86,7 +86,7 @@ def _act(
     elif name in ("refuse", "return"):
         changes["reviewer"] = None
     if step.to == ASKED and matter.is_anonymous:
-        # no time limit yet, because people who rated anonymously are asked only when `asking_again` runs
+        # no time limit yet, because people who rated anonymously are asked only when `anonymous_follow_up` runs
         step = replace(step, days=None)
     if ASKER in parties:
         # the author of a rating acts as a citizen, even if they also work for a department
@@ -96,7 +96,7 @@ def _act(
 
 def take(tx: Transaction, matter: Matter, name: str, step: Step, text: str | None = None, **changes: Any) -> Matter:
     """Save a step of a rectification after a bad rating, add the event about it, and count it for the public
-    figures."""
+    statistics."""
     after = matters.take(tx, matter, name, step, role=tx.actor.role, text=text, **changes)
     events.tell(tx, after, name)
     counters.count(tx, matter, after, name)

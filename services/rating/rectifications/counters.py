@@ -1,5 +1,5 @@
-"""Counts the steps of rectifications, the work that follows bad ratings, for the public figures. Each fact counts once,
-even if the department has to repeat a step."""
+"""Counts the steps of rectifications, the work that follows bad ratings, for the public statistics. Each fact counts
+once, even if the department has to repeat a step."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The procedure of rectifications, the work that follows bad ratings, as a table of steps. This module uses no clock
-and no database.
+"""The state machine of rectifications, the work that follows bad ratings, as a table of steps. This module uses no
+clock and no database.
 
 The department cannot close a rectification by itself. Either the citizen was asked whether they are satisfied, or
 another department has upheld an appeal.

@@ -1,5 +1,5 @@
-"""Adds the events about rectifications after bad ratings. They go into the shared history of the case, and tell staff
-who supervise overdue work."""
+"""Adds the events about rectifications after bad ratings to the outbox. They go into the shared history of the case,
+and notify staff who supervise overdue work."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ one event type in common."""
 
 
 def tell(tx: Transaction, matter: Matter, step: str, *, score: int = 0) -> None:
-    """Add the event about a step of a rectification. `matter` is the rectification after the step.
+    """Add the event about a step of a rectification. `ticket` is the rectification after the step.
 
     `score` is given if the step began with a rating of a closed case. There are no events about anonymous ratings,
     because they have no case.
@@ -67,8 +67,8 @@ def tell(tx: Transaction, matter: Matter, step: str, *, score: int = 0) -> None:
 
 
 def escalate(tx: Transaction, matter: Matter, level: int, role: str) -> None:
-    """Add the event by which staff are told that a rectification after a bad rating is overdue. It goes to those who
-    supervise overdue work, in the department that has to act next."""
+    """Add the event by which staff are notified that a rectification after a bad rating is overdue. It goes to those
+    who supervise overdue work, in the department that has to act next."""
     department = matter.department or "-"
     event = RectificationEscalated(
         notice=str(uuid.uuid4()),

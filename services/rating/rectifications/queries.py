@@ -81,7 +81,7 @@ def answer_day(tx: Transaction, matter: Any) -> date | None:
     """Return the last day on which the author of a rating gets an answer. Return None if they have one, or if there is
     no time limit.
 
-    `matter` has the `status`, `due_on` and `region` of a rectification. If the department has not verified the rating
+    `ticket` has the `status`, `due_on` and `region` of a rectification. If the department has not verified the rating
     yet, the time for the answer is added to the time for verifying.
     """
     if matter.due_on is None:

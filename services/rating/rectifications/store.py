@@ -17,8 +17,8 @@ from chassis.db.database import Session
 class Rated:
     """The rating that a rectification follows.
 
-    `id` is the id of the rectification, and `opinion` the id of the rating. `told` is the number of events about the
-    rectification so far.
+    `id` is the id of the rectification, and `opinion` the id of the rating. `told` (a stored name) is the number of
+    events emitted about the rectification so far.
     """
 
     id: str

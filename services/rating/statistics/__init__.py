@@ -1,2 +1,2 @@
-"""The public figures: how people have rated, and what departments have done after bad ratings. They are saved as
-counts."""
+"""The public statistics ("figures" in tables and in the API): how people have rated, and what departments have done
+after bad ratings. They are saved as counts."""

@@ -1,22 +1,22 @@
-"""Counts ratings and what follows from them, in the transaction that saves each fact. `editions` makes the counts
-public.
+"""The counters behind the statistics: counts ratings and what follows from them, in the transaction that saves each
+fact. `snapshots` makes the counts public.
 
-So a fact is counted once, however often its event or its call is repeated, and a recount would always give the same
+So a fact is counted once, however often its event or its RPC is repeated, and a recount would always give the same
 numbers.
 
 Code that saves a fact calls one function here, in the same transaction and only if the fact is new:
 
 - `count_opinion(tx, opinion, before)` for a new or changed rating. `services.rating.after_rating.follow` does it for
   all.
-- `count_step(tx, matter, fact)` for a step of a rectification, the work that follows a bad rating. `fact` is one of
-  `STEPS`. It is called after `matters.commands` has saved the step.
+- `count_step(tx, ticket, fact)` for a step of a rectification, the work that follows a bad rating. `fact` is one of
+  `STEPS`. It is called after `tickets.commands` has saved the step.
 
 Each fact is counted at most once for a rectification, so an answer that is changed later is not counted again. If a
 fact turns out to be wrong, for example because an appeal shows that a rating was not `unfounded`, then `count_step(tx,
-matter, fact, -1)` takes it back.
+ticket, fact, -1)` takes it back.
 
-`Matter.channel` and `Matter.window` are those of the rating. They must be set when the rectification begins, or its
-steps are missing in the figures of channels and windows.
+`Ticket.channel` and `Ticket.window` are those of the rating. They must be set when the rectification begins, or its
+steps are missing in the statistics of channels and windows.
 
 Other transactions may want to change the same counts. So call these functions late in the transaction.
 """
@@ -61,12 +61,12 @@ FACTS: Final = (SERVED, *SCORES, *STEPS, BY_DEFAULT)
 UNNAMED: Final = "-"
 """The value of `item` for ratings whose service item is hidden, because too few people have rated it.
 
-Ratings of a place have no item at all, and an empty value.
+Ratings of a venue have no item at all, and an empty value.
 """
 
 
 class Place(NamedTuple):
-    """The month and the place for which something is counted. Values that are unknown or do not apply are empty."""
+    """The dimensions by which something is counted. Values that are unknown or do not apply are empty."""
 
     month: date
     department: str
@@ -78,7 +78,7 @@ class Place(NamedTuple):
 
 
 Change = tuple[Place, str, int]
-"""A change of one count: for which month and place, which of `FACTS`, and the number to add."""
+"""A change of one count: for which dimensions, which of `FACTS`, and the number to add."""
 
 _KEY: Final = 'month, department, region, item, hall, "window", channel'
 _COUNTS: Final = ", ".join(FACTS)
@@ -130,7 +130,7 @@ def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = No
 
 
 def count_step(tx: Transaction, matter: Matter, fact: str, more: int = 1) -> None:
-    """Count a step of a rectification, the work that follows a bad rating. If `more` is -1, take the step out of the
+    """Count a step of a rectification, the work that follows a bad rating. If `delta` is -1, take the step out of the
     counts."""
     if fact not in STEPS:
         raise ValueError(fact)
@@ -155,12 +155,12 @@ def changes_of(opinion: Opinion, before: Opinion | None = None) -> list[Change]:
 
 
 def count(session: Session, changes: Iterable[Change]) -> None:
-    """Add changes to the counts that wait for the next edition of the public figures, with one SQL statement."""
+    """Add changes to the counts that wait for the next snapshot of the public statistics, with one SQL statement."""
     _add(session, _ADD_TO_NEXT, changes)
 
 
 def publish(session: Session, changes: Iterable[Change]) -> None:
-    """Add changes to the public figures at once, with one SQL statement."""
+    """Add changes to the public statistics at once, with one SQL statement."""
     _add(session, _ADD_TO_PUBLIC, changes)
 
 

@@ -1,4 +1,4 @@
-"""Reads the public figures about ratings. Everybody may see them."""
+"""Reads the public statistics about ratings. Everybody may see them."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from services.rating.statistics.views import ranked, released_view, row_view
 from services.rating.transaction import Transaction
 
 RELEASED: Final = frozenset({"item", "department"})
-"""The filters that the first release knew. A request that has only these gets no error for an unknown department, but
-an answer without figures."""
+"""The filters that the first release knew. A request that has only these gets no error for an unknown department, but a
+response without statistics."""
 
 
 def get_statistics(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, Any]:
-    """Return the public figures twice: in the format of the first release, and in `figures` as pages show them.
+    """Return the public statistics twice: in the format of the first release, and in `figures` as pages show them.
 
-    Both come from the same edition. Raise `InvalidInput` for a filter value without figures, unless the request has
+    Both come from the same snapshot. Raise `InvalidInput` for a filter value without statistics, unless the request has
     only the filters of the first release.
     """
     released = get_released(tx, asked.get("item"), asked.get("department"))
@@ -33,8 +33,8 @@ def get_statistics(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str
 
 
 def get_released(tx: Transaction, item: str | None, department: str | None) -> dict[str, Any]:
-    """Return the public figures in the format of the first release, from the counts of the present edition. Items with
-    too few ratings are left out, like those without any."""
+    """Return the public statistics in the format of the first release, from the counts of the current snapshot. Items
+    with too few ratings are left out, like those without any."""
     if not all(domain.is_name(name) for name in (item, department) if name is not None):
         return {"items": [], "next": None}
     counts = store.count_items(tx.session, item or None, department or None)
@@ -44,10 +44,10 @@ def get_released(tx: Transaction, item: str | None, department: str | None) -> d
 
 
 def get_figures(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, Any]:
-    """Return the public figures of one month or of the last twelve. `asked` are the filters, and may have any of
-    `store.COLUMNS`.
+    """Return the public statistics of one month or of the last twelve. `filters` may have any of `store.COLUMNS`.
 
-    Wrong values are listed in `faults` and otherwise ignored, so that a page can show the faults together with figures.
+    Wrong values are listed in `faults` and otherwise ignored, so that a page can show the errors together with
+    statistics.
     """
     given = {name: value for name, value in asked.items() if value}
     present = tx.today.replace(day=1)
@@ -67,7 +67,7 @@ def get_figures(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, A
         "from": f"{since:%Y-%m}",
         "until": f"{until:%Y-%m}",
         "smallest_count": hiding.smallest,
-        # they will count in the month in which an auditor has looked at them
+        # they will count in the month in which an auditor has reviewed them
         "held": hiding.shown(store.count_held(tx.session, chosen["department"], chosen["region"]))
         if until == present
         else None,

@@ -1,4 +1,4 @@
-"""The RPC entrypoints for the public figures."""
+"""The RPC entrypoints for the public statistics."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class FigureEntrypoints(RatingBase):
         window: str | None = None,
         channel: str | None = None,
     ) -> dict[str, Any]:
-        """Return the public figures for the API. Raise `InvalidInput` for wrong filters."""
+        """Return the public statistics for the API. Raise `InvalidInput` for wrong filters."""
         asked = {"item": item, "department": department, "region": region, "month": month}
         with self.transaction() as tx:
             return queries.get_statistics(tx, asked | {"hall": hall, "window": window, "channel": channel})
@@ -30,6 +30,6 @@ class FigureEntrypoints(RatingBase):
     def get_figures(
         self, department: str | None = None, region: str | None = None, month: str | None = None
     ) -> dict[str, Any]:
-        """Return the public figures for pages. Wrong filters are not an error, but listed in `faults`."""
+        """Return the public statistics for pages. Wrong filters are not an error, but listed in `faults`."""
         with self.transaction() as tx:
             return queries.get_figures(tx, {"department": department, "region": region, "month": month})

@@ -1,8 +1,8 @@
-"""Makes a new edition of the public figures each night.
+"""Makes a new snapshot of the public statistics each night.
 
-People who compare two editions must not be able to tell what a few people have said. So new counts wait in the table
-`next_figures`. A row joins the public figures when it has at least as many ratings as the smallest count that is shown.
-For counts of what departments have done after bad ratings, the rule is the same.
+People who compare two snapshots must not be able to tell what a few people have said. So new counts wait in the table
+`next_figures`. A row joins the public statistics when it has at least as many ratings as the smallest count that is
+shown. For counts of what departments have done after bad ratings, the rule is the same.
 
 When a month is over, the rows that are left are combined to larger groups: without the window and the channel, then
 without the hall, and so on.
@@ -23,10 +23,10 @@ from services.rating.statistics.validation import before
 from services.rating.transaction import Transaction
 
 _LATE_DAYS: Final = 3
-"""How many days of the next month must pass before the figures of a month are complete. Ratings of its last day can be
-changed for a day, and the nightly work may be late."""
+"""How many days of the next month must pass before the statistics of a month are complete. Ratings of its last day can
+be changed for a day, and the nightly work may be late."""
 _WORK_MONTHS: Final = 2
-"""How many months after a bad rating the department's work on it is finished, if the default time limits apply."""
+"""How many months after a bad rating the department's work on it is finished, if the default deadlines apply."""
 
 _SIZE: Final = f"greatest({' + '.join(SCORES)}, {', '.join(STEPS)})"
 _TAKE = text(
@@ -59,7 +59,7 @@ Groups = Mapping[Place, Counter[str]]
 
 
 def make_edition(tx: Transaction) -> None:
-    """Move the counts that are large enough from the waiting table to the public figures."""
+    """Move the counts that are large enough from the waiting table to the public statistics."""
     smallest, present = tx.settings.figures_smallest_count, tx.today.replace(day=1)
     over = present if tx.today.day > _LATE_DAYS else before(present, 1)
     rows = tx.session.execute(_TAKE, {"smallest": smallest, "month": over}).mappings().all()
@@ -76,7 +76,7 @@ def make_edition(tx: Transaction) -> None:
 
 
 def count_served(tx: Transaction, since: str) -> str:
-    """Add the service encounters that were saved since the time `since` to the public figures. Return the time up to
+    """Add the service encounters that were saved since the time `since` to the public statistics. Return the time up to
     which they are counted now."""
     until = tx.now - _COMMITTED
     rows = tx.session.execute(_SERVED, {"since": since, "until": until})
@@ -85,7 +85,8 @@ def count_served(tx: Transaction, since: str) -> str:
 
 
 def gather(groups: Groups, smallest: int, over: date) -> tuple[Groups, Groups]:
-    """Divide counts into two parts: groups that are large enough for the public figures, and groups that have to wait.
+    """Divide counts into two parts: groups that are large enough for the public statistics, and groups that have to
+    wait.
 
     Small groups of a month before `over` are merged step by step, each time without one more detail (`_COARSER`), until
     they are large enough or only the month is left.

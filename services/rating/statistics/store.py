@@ -1,4 +1,4 @@
-"""Reads the table `figures` and sums its counts."""
+"""Reads the table of the public statistics, `figures`, and sums its counts."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ GROUPS: Final[Mapping[str, tuple[str, ...]]] = {
     "windows": ("hall", "window"),
     "channels": ("channel",),
 }
-"""The lists that the public figures contain, each with the columns by which its counts are grouped."""
+"""The lists that the public statistics contain, each with the columns by which its counts are grouped."""
 
 _QUOTED: Final = {name: f'"{name}"' for name in COLUMNS}
 _LISTED: Final = ", ".join(_QUOTED.values())
 _SETS: Final = ", ".join(f"({', '.join(_QUOTED[name] for name in columns)})" for columns in GROUPS.values())
-# Visits to places without cases have no item. Their total number is unknown, so their ratings do not count as
+# Visits to venues without cases have no item. Their total number is unknown, so their ratings do not count as
 # responses.
 _RESPONSES: Final = f"CAST(sum({' + '.join(SCORES)}) FILTER (WHERE item <> '') AS bigint) AS responses"
 _SUMS: Final = ", ".join([*(f"CAST(sum({fact}) AS bigint) AS {fact}" for fact in FACTS), _RESPONSES])
@@ -74,14 +74,14 @@ def load_figures(session: Session, since: date, until: date, chosen: Mapping[str
 
 
 def count_held(session: Session, department: str | None, region: str | None) -> int:
-    """Return how many ratings do not count yet, because an auditor has to look at them first
+    """Return how many ratings do not count yet, because an auditor has to review them first
     (`services.rating.encounters.burst_detection`)."""
     count: int = session.execute(_HELD, {"department": department, "region": region}).scalar_one()
     return count
 
 
 def list_known(session: Session, since: date, until: date) -> tuple[list[str], list[str]]:
-    """Return the departments and the regions that have figures from the month `since` to the month `until`."""
+    """Return the departments and the regions that have statistics from the month `since` to the month `until`."""
     rows = session.execute(_KNOWN, {"since": since, "until": until}).all()
     return [row.department for row in rows if row.department], [row.region for row in rows if row.region]
 

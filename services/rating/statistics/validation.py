@@ -1,4 +1,5 @@
-"""Checks a request for public figures. It can ask for certain places, and for one month or the last twelve."""
+"""Validates a request for public statistics. It can filter by codes such as department and region, and ask for one
+month or the last twelve."""
 
 from __future__ import annotations
 
@@ -19,7 +20,8 @@ _MONTH: Final = re.compile(r"20\d\d-(0[1-9]|1[0-2])", re.ASCII)
 
 @dataclass(frozen=True, slots=True)
 class Known:
-    """The departments, regions and months for which there are figures. The months are all from `first` to `present`."""
+    """The departments, regions and months for which there are statistics. The months are all from `first` to
+    `present`."""
 
     departments: list[str]
     regions: list[str]
@@ -28,7 +30,7 @@ class Known:
 
     @property
     def months(self) -> list[str]:
-        """The months that have figures, the newest first."""
+        """The months that have statistics, the newest first."""
         count = (self.present.year - self.first.year) * 12 + self.present.month - self.first.month + 1
         return [f"{before(self.present, back):%Y-%m}" for back in range(min(count, MOST_MONTHS))]
 
@@ -45,8 +47,8 @@ def before(month: date, count: int) -> date:
 
 
 def faults_of(asked: Mapping[str, Any], known: Known) -> list[Fault]:
-    """Return the faults in a request for public figures. Each one says what can be asked for instead. `asked` has only
-    the values that were given."""
+    """Return the errors in a request for public statistics. Each one says what can be asked for instead. `filters` has
+    only the values that were given."""
     faults = [Fault(pointer=f"/{name}", rule="characters", value=None) for name in asked if not _is_code(asked[name])]
     if "month" in asked:
         month = month_of(asked["month"])

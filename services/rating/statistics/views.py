@@ -1,4 +1,4 @@
-"""Converts the public figures to plain JSON."""
+"""Converts the public statistics to plain JSON."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ MOST_ROWS: Final = 200
 
 
 def row_view(row: Row[Any], columns: Sequence[str], hiding: Hiding) -> dict[str, Any]:
-    """Return the figures of one row as plain JSON, with small counts hidden.
+    """Return the statistics of one row as plain JSON, with small counts hidden.
 
     A count is None if it is hidden. A share is None if its counts are too small. `bounds` names the shares whose real
     value is only at least or at most the given one.
     """
-    # if there are no figures at all, the sums of the total are null
+    # if there are no statistics at all, the sums of the total are null
     counts = {fact: value or 0 for fact, value in row._mapping.items() if fact not in columns}
     good, bad = _good_and_bad(counts)
     confirmed = counts["opened"] - counts["unfounded"]
@@ -47,8 +47,8 @@ def row_view(row: Row[Any], columns: Sequence[str], hiding: Hiding) -> dict[str,
 
 
 def released_view(figures: Figures, hiding: Hiding) -> dict[str, Any]:
-    """Return the figures of one service item in the format of the first release. They hide what the other figures in
-    the same answer hide: such a number is None."""
+    """Return the statistics of one service item in the format of the first release. They hide what the other statistics
+    in the same response hide: such a number is None."""
     if hiding.smallest == 1:
         average: float | None = figures.average
         good_rate: float | None = figures.good_rate
@@ -67,9 +67,9 @@ def released_view(figures: Figures, hiding: Hiding) -> dict[str, Any]:
 
 
 def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Hiding) -> list[dict[str, Any]]:
-    """Return the figures of each place as plain JSON, the best place first. Equally good places have the same `rank`.
+    """Return the statistics of each row as plain JSON, the best one first. Equally good rows have the same `rank`.
 
-    Places whose ratings are hidden come last and have no rank. Windows whose ratings are hidden are left out, because
+    Rows whose ratings are hidden come last and have no rank. Windows whose ratings are hidden are left out, because
     people type these names, and may have typed their own.
     """
     found = []

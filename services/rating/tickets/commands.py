@@ -1,5 +1,5 @@
-"""The steps that are the same for every matter, whether it is a message to a department or the work after a bad rating:
-beginning it, acting on it, and reaching a time limit.
+"""The steps that are the same for every ticket, whether it is a message to a department or the work after a bad rating:
+beginning it, acting on it, and reaching a deadline.
 
 The caller adds the event of its kind in the same transaction.
 """
@@ -24,14 +24,13 @@ from services.rating.transaction import Transaction
 
 
 def new_id() -> str:
-    """Return a new id for a citizen's message or a rectification after a bad rating. It is short enough to be read out
-    on the telephone. Knowing it gives no access, because readers are always checked."""
+    """Return a new id for a ticket. It is short enough to be read out on the telephone. Knowing it gives no access,
+    because readers are always checked."""
     return readable_codes.new()
 
 
 def begin(tx: Transaction, matter: Matter, step: Step, *, role: str, text: str | None = None) -> Matter:
-    """Save a citizen's new message, or a new rectification after a bad rating, with the first entry of its history, and
-    start its time limit."""
+    """Save a new ticket with the first entry of its history, and start its time limit."""
     begun = _limited(tx, replace(matter, status=step.to, sequence=1), step)
     store.add(tx.session, begun)
     _enter(tx, begun, "begin", role, text)
@@ -39,8 +38,8 @@ def begin(tx: Transaction, matter: Matter, step: Step, *, role: str, text: str |
 
 
 def lock(tx: Transaction, kind: str, matter_id: object) -> Matter:
-    """Lock a citizen's message, or a rectification after a bad rating, together with its time limit. Return it. If the
-    calendar has changed, its last day is calculated again first.
+    """Lock a ticket together with its time limit. Return it. If the calendar has changed, its last day is calculated
+    again first.
 
     Raise `NotFound` if there is none of this kind with this id.
     """
@@ -62,8 +61,8 @@ def lock(tx: Transaction, kind: str, matter_id: object) -> Matter:
 def is_done(
     tx: Transaction, matter: Matter, parties: Collection[str], action: object, note: object, read: object
 ) -> bool:
-    """Return whether the last entry in the history is this same action by the same person. Then they have pressed a
-    button twice, or repeat a request whose answer was lost. `matter` must be locked.
+    """Double-submit guard: return whether the last entry in the history is this same action by the same person. Then
+    they have pressed a button twice, or repeat a request whose response was lost. `ticket` must be locked.
 
     `read` is the last entry that the actor has read. Without it, return False, because the actor may mean to repeat the
     action.
@@ -75,8 +74,8 @@ def is_done(
 
 
 def require_read(tx: Transaction, matter: Matter, revision: object) -> None:
-    """Raise `TextChanged` if somebody has written something that the actor has not read. `matter` is a citizen's
-    message or a rectification after a bad rating, and must be locked.
+    """Optimistic locking: raise `TextChanged` if somebody has written something that the actor has not read. `ticket`
+    must be locked.
 
     `revision` is the last entry that the actor has read. Without it, nothing is checked.
     """
@@ -93,10 +92,10 @@ def require_read(tx: Transaction, matter: Matter, revision: object) -> None:
 def take(
     tx: Transaction, matter: Matter, action: str, step: Step, *, role: str, text: str | None = None, **changes: Any
 ) -> Matter:
-    """Save an action on a citizen's message or a rectification after a bad rating: its new status, an entry in its
-    history, and the next time limit. `matter` must be locked.
+    """Save an action on a ticket: its new status, an entry in its history, and the next time limit. `ticket` must be
+    locked.
 
-    `changes` are other fields that change. If they have an `outcome`, the message or rectification is closed.
+    `changes` are other fields that change. If they have an `outcome`, the ticket is closed.
     """
     closed_at = tx.now if changes.get("outcome") else None
     moved = replace(matter, status=step.to, sequence=matter.sequence + 1, changed_at=tx.now, closed_at=closed_at)
@@ -107,7 +106,7 @@ def take(
 
 
 def share_limit(tx: Transaction, matter: Matter, merged: Matter) -> None:
-    """Give a matter the time limit of another one that will be settled together with it, if that one ends earlier or
+    """Give a ticket the time limit of another one that will be settled together with it, if that one ends earlier or
     has reached a later stage. Both must be locked."""
     if merged.due_on is None:
         return
@@ -118,8 +117,8 @@ def share_limit(tx: Transaction, matter: Matter, merged: Matter) -> None:
 
 
 def put_off_limit(tx: Transaction, matter: Matter, due_on: date) -> None:
-    """Give a matter a later last day. Stages that the matter has reached, such as overdue, stay if they also hold for
-    the new day, so that nobody is told of them again. `matter` must be locked."""
+    """Give a ticket a later last day. Stages that the ticket has reached, such as overdue, stay if they also hold for
+    the new day, so that nobody is notified of them again. `ticket` must be locked."""
     if matter.due_on is None or due_on <= matter.due_on:
         return
     later = replace(matter, due_on=due_on, due_stage=0)
@@ -129,16 +128,16 @@ def put_off_limit(tx: Transaction, matter: Matter, due_on: date) -> None:
 
 
 def begin_limit(tx: Transaction, matter: Matter, step: Step) -> None:
-    """Start the time limit of a step that the platform takes. `matter` must be locked, and must not have a time limit
+    """Start the time limit of a step that the platform takes. `ticket` must be locked, and must not have a time limit
     yet."""
     store.save(tx.session, _limited(tx, matter, step))
 
 
 def reach_limit(tx: Transaction, due: Due) -> Matter | None:
-    """Save that the time limit of a citizen's message or a rectification after a bad rating has reached its next stage,
-    for example that it is overdue now. Schedule the stage after it.
+    """Save that the time limit of a ticket has reached its next stage, for example that it is overdue now. Schedule the
+    stage after it.
 
-    Return None if the message or rectification does not exist or is closed, or if a new calendar has moved the limit.
+    Return None if the ticket does not exist or is closed, or if a new calendar has moved the limit.
     """
     matter = store.lock(tx.session, due.key)
     if matter is None or matter.due_on is None or matter.closed_at is not None:
@@ -169,12 +168,11 @@ def count_anew(tx: Transaction, kind: str, due: Due) -> None:
 
 
 def _moved(tx: Transaction, matter: Matter, data: dict[str, Any]) -> tuple[Matter, date]:
-    """Use the new calendar to calculate the last day for a citizen's message, or for a rectification after a bad
-    rating. Return the changed object and the last day. This day is returned separately, because the object may hide it
-    (`UNTOLD`)."""
+    """Use the new calendar to calculate the last day for a ticket. Return the changed object and the last day. This day
+    is returned separately, because the object may hide it (`HIDDEN_DUE_ON`)."""
     before, is_of_asker = _last_day(matter, data), matter.status == ASKED
     due_on = last_day(tx.calendars.of(matter.region), data, before, tx.today, may_move_back=not is_of_asker)
-    # the matter is no longer due soon, so it will be reported again when it is
+    # the ticket is no longer due soon, so it will be reported again when it is
     stage = 0 if matter.due_stage == DUE_SOON and due_on > before else matter.due_stage
     return replace(matter, due_on=UNTOLD if matter.due_on == UNTOLD else due_on, due_stage=stage), due_on
 
@@ -191,8 +189,7 @@ def limit_of(kind: str) -> str:
 
 
 def _limited(tx: Transaction, matter: Matter, step: Step) -> Matter:
-    """Return a citizen's message or a rectification after a bad rating with the time limit that a step starts, and
-    schedule the first stage of this limit."""
+    """Return a ticket with the time limit that a step starts, and schedule the first stage of this limit."""
     if step.keeps_limit and matter.due_on == UNTOLD:
         return matter
     due_on, start = matter.due_on, tx.today

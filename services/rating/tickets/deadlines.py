@@ -1,5 +1,5 @@
-"""Calculates the time limits of citizens' messages and rectifications after bad ratings, in working days. Like those of
-cases, they are due soon, then overdue, and then escalated."""
+"""Calculates the deadlines of tickets (messages and rectifications), in working days. Like those of cases, they are due
+soon, then overdue, and then escalated."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from services.rating.tickets.domain import DUE_SOON, OVERDUE
 def moment_of(
     stage: int, due_on: date, calendar: Calendar, due_soon_days: int, escalations: Sequence[int]
 ) -> datetime | None:
-    """Return the time when a time limit reaches a stage, such as `OVERDUE`. Return None if there is no such stage.
+    """Return the time when a deadline reaches a stage, such as `OVERDUE`. Return None if there is no such stage.
 
-    `escalations` has the number of working days after the limit for each level of escalation.
+    `escalations` has the number of working days after the deadline for each level of escalation.
     """
     if stage == DUE_SOON:
         return start_of(add_days(calendar, due_on, -due_soon_days) if due_soon_days else due_on)

@@ -1,7 +1,8 @@
-"""The rules that are the same for messages to departments and for rectifications, the work after bad ratings.
+"""The rules of tickets, which are the same for messages to departments and for rectifications, the work after bad
+ratings.
 
 Each of the two describes its own procedure as a table of steps. This module finds out which role an actor has in a
-matter, and which steps they may take.
+ticket, and which steps they may take.
 """
 
 from __future__ import annotations
@@ -44,21 +45,21 @@ DUE_SOON, OVERDUE = 1, 2
 UNTOLD: Final = date.min
 """The value of `due_on` for a time limit that began when an anonymous person did something.
 
-Its last day would show on which day that was, so only the schedule has it. In lists, `UNTOLD` comes before every other
-day: staff see no date there, so they should do this work first.
+Its last day would show on which day that was, so only the schedule has it. In lists, `HIDDEN_DUE_ON` comes before every
+other day: staff see no date there, so they should do this work first.
 """
 
 
 @dataclass(frozen=True, slots=True)
 class Matter:
-    """A message to a department, or a rectification, the work that follows a bad rating.
+    """A ticket (a row of `matters`): a message to a department, or a rectification, the work that follows a bad rating.
 
     - `topic`: the kind of a message, such as `question`. For a rectification, it is always `rating`.
     - `number`: the case that it is about, if any.
     - `asker`: the account of the person who asked. If `is_anonymous`, nobody can see who that is, and there is no case.
     - `reviewer`: the department that may have to review the work. It is never the one that does it.
-    - `due_on`: the last day of the present time limit, or `UNTOLD`.
-    - `channel` and `window`: where the rating was given, if the matter follows one.
+    - `due_on`: the last day of the present time limit, or `HIDDEN_DUE_ON`.
+    - `channel` and `window`: where the rating was given, if the ticket follows one.
     """
 
     id: str
@@ -92,9 +93,8 @@ class Matter:
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One entry in the history of a citizen's message or a rectification after a bad rating. `actor` is the account of
-    staff, also if a clerk has typed the text for the person who asked. The account of that person is never saved here.
-    """
+    """One entry in the history of a ticket. `actor` is the account of staff, also if a clerk has typed the text for the
+    person who asked. The account of that person is never saved here."""
 
     sequence: int
     at: datetime
@@ -112,8 +112,8 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A step in the procedure of a citizen's message or a rectification after a bad rating. It can be taken in one of
-    the statuses `at`, by one of the roles in `by`, and leads to the status `to`.
+    """A step in the procedure of a ticket. It can be taken in one of the statuses `at`, by one of the roles in `by`,
+    and leads to the status `to`.
 
     `days` is the name of the setting with the number of working days for the time limit that begins then. Without it,
     there is no limit afterwards, unless the step `keeps_limit`.

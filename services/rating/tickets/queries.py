@@ -1,5 +1,5 @@
-"""Returns the worklist of a department, or a single piece of work with its history: a citizen's message, or a
-rectification after a bad rating."""
+"""Returns the worklist of a department, or a single ticket with its history: a citizen's message, or a rectification
+after a bad rating."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def list_work(
 
     `shown` is one of `FILTERS`. `to-review` lists the work of other departments that this department reviews. Only
     supervisors get it, because nobody else may open it. `view` is a function that returns what the list shows of each
-    piece of work. The default is `matter_view`.
+    ticket. The default is `ticket_view`.
     """
     department = _require_department(tx.actor)
     if shown is not None and shown not in FILTERS:
@@ -63,8 +63,7 @@ def _require_department(actor: Actor) -> str:
 
 
 def described(tx: Transaction, matter: Matter, steps: Mapping[str, Step]) -> dict[str, Any]:
-    """Return a citizen's message or a rectification after a bad rating with its history and the actions that are
-    possible for the actor now.
+    """Return a ticket with its history and the actions that are possible for the actor now.
 
     The caller must have checked that the actor may see it.
     """

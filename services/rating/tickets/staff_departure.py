@@ -1,4 +1,4 @@
-"""Releases the work of officers who have left or changed their post, so that colleagues can take it: citizens'
+"""Unassigns the tickets of officers who have left or changed their post, so that colleagues can take them: citizens'
 messages, and rectifications after bad ratings.
 
 The histories get no entry, because they show only what the department does, not which officer.
@@ -19,7 +19,7 @@ from services.rating.tickets.domain import Matter
 from services.rating.transaction import Transaction
 
 BATCH: Final = 100
-"""How many citizens' messages and rectifications after bad ratings one transaction may release."""
+"""How many tickets one transaction may release."""
 
 _TAKEN = """
     SELECT id, department, region, (
@@ -29,7 +29,7 @@ _TAKEN = """
     FROM matters WHERE handler = :account
     """
 _IN_HAND, _THIS = text(f"{_TAKEN} AND closed_at IS NULL"), text(f"{_TAKEN} AND id = :id")
-# skip matters that others have locked: an action with the lock also waits for the schedule, so both would wait forever
+# skip tickets that others have locked: an action with the lock also waits for the schedule, so both would wait forever
 _RELEASE = text(
     """
     UPDATE matters SET handler = NULL WHERE id IN (
@@ -40,8 +40,7 @@ _RELEASE = text(
 
 
 def give_back(tx: Transaction, account: str) -> None:
-    """Release work that an officer may no longer do, at most `BATCH` citizens' messages and rectifications after bad
-    ratings. Schedule the next call for the rest."""
+    """Release work that an officer may no longer do, at most `BATCH` tickets. Schedule the next call for the rest."""
     post = staff_posts.load(tx.session, account)
     if post is None:
         return
@@ -49,7 +48,7 @@ def give_back(tx: Transaction, account: str) -> None:
     ids = [row.id for row in in_hand if not _keeps(tx, post, row)]
     if ids:
         tx.session.execute(_RELEASE, {"ids": ids[:BATCH], "account": account})
-        # repeat this until no such matter is left
+        # repeat this until no such ticket is left
         scheduled_events.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
 
 
@@ -61,16 +60,15 @@ def require_at_work(tx: Transaction, action: str) -> None:
 
 
 def keeps(tx: Transaction, matter: Matter) -> bool:
-    """Return whether the officer who worked on a matter before may go on with it. This is called when a closed matter
-    is opened again. Closed matters stay assigned to officers who leave, because they need no work."""
+    """Return whether the officer who worked on a ticket before may go on with it. This is called when a closed ticket
+    is opened again. Closed tickets stay assigned to officers who leave, because they need no work."""
     post = staff_posts.load(tx.session, str(matter.handler))
     row = tx.session.execute(_THIS, {"account": matter.handler, "id": matter.id}).one_or_none()
     return post is None or row is None or _keeps(tx, post, row)
 
 
 def _keeps(tx: Transaction, post: Post, row: Row[Any]) -> bool:
-    """Return whether an officer may keep a citizen's message or a rectification after a bad rating that is assigned to
-    them.
+    """Return whether an officer may keep a ticket that is assigned to them.
 
     They must have taken it after they last left, and their post must allow them to work on it.
     """

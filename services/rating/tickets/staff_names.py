@@ -1,6 +1,6 @@
-"""Saves the names of officers, so that lists can show them to colleagues in the same department.
+"""Caches the names of officers, so that lists can show them to colleagues in the same department.
 
-Another service keeps the accounts, so an officer's name is saved when a call of theirs brings it along.
+Another service keeps the accounts, so an officer's name is saved when an RPC of theirs brings it along.
 """
 
 from __future__ import annotations
@@ -41,8 +41,8 @@ def save_name(tx: Transaction, name: str | None) -> None:
 
 
 def names_of(tx: Transaction, matters: Iterable[Matter]) -> dict[str, str]:
-    """Return the names of the officer's colleagues to whom work is assigned, by their accounts. `matters` are citizens'
-    messages, or rectifications after bad ratings. Names that are not known yet are left out."""
+    """Return the names of the officer's colleagues to whom these tickets are assigned, by their accounts. Names that
+    are not known yet are left out."""
     others = {matter.handler for matter in matters} - {None, tx.actor.subject}
     if not others:
         return {}

@@ -1,5 +1,4 @@
-"""The tables of citizens' messages and rectifications after bad ratings and of their histories, and the SQL statements
-that load and save them."""
+"""The tables of tickets (`matters`) and of their histories, and the SQL statements that load and save them."""
 
 from __future__ import annotations
 
@@ -17,7 +16,7 @@ from services.rating.tickets.domain import Entry, Matter
 _COLUMNS: Final = tuple(field.name for field in fields(Matter))
 # in quotation marks, because "window" is a keyword of SQL
 _LISTED: Final = ", ".join(f'"{name}"' for name in _COLUMNS)
-# Python has no infinite date, so matters without a time limit are sorted by this one, which puts them last
+# Python has no infinite date, so tickets without a time limit are sorted by this one, which puts them last
 NEVER: Final = date.max
 
 _ADD = text(f"INSERT INTO matters ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608
@@ -116,7 +115,7 @@ def list_open(session: Session, work: Work, after: tuple[date, str], limit: int)
 
 def count_open(session: Session, kinds: Sequence[str], department: str, area: str | None, most: int) -> dict[str, int]:
     """Return how much open work a department has, by kind: citizens' messages, and rectifications after bad ratings.
-    Counting stops at `most`."""
+    Counting stops at `max_count`."""
     values = {"kinds": list(kinds), "department": department, "area": area, "most": most}
     return {kind: int(count) for kind, count in session.execute(_COUNT_OPEN, values)}
 

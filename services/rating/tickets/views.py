@@ -1,5 +1,5 @@
-"""Converts citizens' messages and rectifications after bad ratings to plain JSON, with times in UTC. Only staff see who
-has asked, and only if that was under a name."""
+"""Converts tickets (messages and rectifications) to plain JSON, with times in UTC. Only staff see who has asked, and
+only if that was under a name."""
 
 from __future__ import annotations
 
@@ -11,8 +11,7 @@ from services.rating.tickets.domain import DUE_SOON, OVERDUE, Entry, Matter
 
 
 def matter_view(matter: Matter, actor: Actor) -> dict[str, Any]:
-    """Return the data of a citizen's message or a rectification after a bad rating that is the same for everybody who
-    may open it."""
+    """Return the data of a ticket that is the same for everybody who may open it."""
     return {
         "id": matter.id,
         "topic": matter.topic,
@@ -36,8 +35,8 @@ def matter_view(matter: Matter, actor: Actor) -> dict[str, Any]:
 
 
 def entry_view(entry: Entry) -> dict[str, Any]:
-    """Return an entry in the history of a citizen's message or a rectification after a bad rating as plain JSON. It
-    names the department that acted, but never the officer."""
+    """Return an entry in the history of a ticket as plain JSON. It names the department that acted, but never the
+    officer."""
     view = {
         "sequence": entry.sequence,
         "at": time_view(entry.at),
@@ -54,8 +53,7 @@ def time_view(at: datetime) -> str:
 
 
 def _due_state(matter: Matter) -> str:
-    """Return how urgent a citizen's message or a rectification after a bad rating is, as lists show it: `none`,
-    `running`, `due_soon`, `overdue` or `escalated`."""
+    """Return how urgent a ticket is, as lists show it: `none`, `running`, `due_soon`, `overdue` or `escalated`."""
     if matter.due_on is None:
         return "none"
     if matter.due_stage > OVERDUE:

@@ -1,4 +1,4 @@
-"""Groups what people have said by what it is about. This module uses no database.
+"""Groups people's feedback by topic. This module uses no database.
 
 A group needs a number of different people. Somebody who writes ten times is one of them. Nobody knows who has rated
 anonymously, so each of these ratings counts as one person, but several with the same long text count once.
@@ -29,7 +29,7 @@ _SAME_WORDS: Final = 20
 
 @dataclass(frozen=True, slots=True)
 class Said:
-    """What somebody has said once, in a rating or a message.
+    """One piece of feedback: a rating or a message.
 
     - `id`: that of the rating or message.
     - `person`: the account, or None for an anonymous rating.
@@ -86,7 +86,7 @@ class _Voice(NamedTuple):
 
 
 def group(said: Iterable[Said], fewest: int = FEWEST) -> list[Group]:
-    """Return what at least `fewest` people have said, for each department, and for each area in which it works."""
+    """Return what at least `min_people` people have said, for each department, and for each area in which it works."""
     scopes: dict[Scope, list[_Voice]] = defaultdict(list)
     everywhere: dict[tuple[str, str], list[_Voice]] = defaultdict(list)
     for each in said:

@@ -1,5 +1,5 @@
-"""Groups at night what people have said in the month. If this fails, the groups of the night before stay, with their
-date, and it is tried again.
+"""The nightly job that groups the month's feedback by topic. If this fails, the groups of the night before stay, with
+their date, and it is tried again.
 
 Anonymous ratings are detached earlier in the night, so they count here when the department can read them.
 """

@@ -37,7 +37,7 @@ def get_said(tx: Transaction, month: str | None = None, department: str | None =
     is_own = whose is not None and whose == tx.actor.department and tx.actor.has_role("supervisor")
     area = (area_of(tx.actor) or "") if is_own else ""
     rows = store.list_groups(tx.session, asked, whose or "", area, MOST_GROUPS)
-    # operators may not read single ratings, so they get no more of them than the public figures tell
+    # operators may not read single ratings, so they get no more of them than the public statistics show
     hiding = None if is_own else Hiding(max(FEWEST, tx.settings.figures_smallest_count))
     day = store.get_day(tx.session, asked)
     return {
@@ -50,7 +50,7 @@ def get_said(tx: Transaction, month: str | None = None, department: str | None =
 def list_said(
     tx: Transaction, group: str, month: str | None = None, cursor: str | None = None, limit: int | None = None
 ) -> dict[str, Any]:
-    """Return the texts of a group, for officers of the department. `group` is its key in the answer of `get_said`.
+    """Return the texts of a group, for officers of the department. `group` is its key in the response of `get_said`.
 
     The list leaves out what the officer may not read any more, such as a message that was passed on to another
     department. Each text that somebody gave under their name is an entry in their access log.

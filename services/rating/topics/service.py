@@ -1,4 +1,4 @@
-"""The entrypoints for what many people say in ratings and messages."""
+"""The entrypoints for the common topics of ratings and messages ("said" in RPC methods and tables)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reads what people have said in a month, and saves how it was grouped."""
+"""Reads the feedback of a month (ratings and messages), and saves how it was grouped by topic."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def list_months(session: Session, since: date) -> dict[date, date]:
 
 
 def save(session: Session, month: date, as_of: date, groups: Iterable[Group]) -> None:
-    """Save the groups of a month in place of the former ones."""
+    """Save the groups of a month in place of the previous ones."""
     session.execute(_SAVE_MONTH, {"month": month, "as_of": as_of})
     session.execute(_FORGET, {"month": month})
     rows = [

@@ -1,5 +1,5 @@
 """Somebody reads a citizen's data: from the event about this access to the page on which the citizen sees it. The entry
-is sealed, and the command line verifies it."""
+is added to the hash chain, and the command line verifies it."""
 
 import pytest
 

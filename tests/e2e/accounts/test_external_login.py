@@ -47,7 +47,7 @@ class City:
     def wait_for_button(self) -> None:
         with httpx2.Client() as browser:
             page = self.sign_in_page(browser).url
-            # each replica of `identity` learns of it by itself, and they answer in turn
+            # each replica of `identity` learns of it by itself, and they respond in turn
             wait_until("the button", lambda: all(self.name in browser.get(page).text for _ in range(6)))
 
     def sign_in_page(self, browser: httpx2.Client) -> httpx2.Response:

@@ -62,7 +62,7 @@ def visitor(platform: Platform, issuer: str, onehall: Callable[..., str]) -> Ite
     onehall("upstream", "add", ZHELIBAN, "--kind", login.kind, *labels, *settings)
     onehall("upstream", "open", ZHELIBAN)
     with httpx2.Client(base_url=issuer, headers={"accept-language": "en"}, follow_redirects=True) as client:
-        # each replica of `identity` learns of the login by itself. They answer in turn, so poll a page with one call
+        # each replica of `identity` learns of the login by itself. They respond in turn, so poll a page with one RPC
         page = client.get("/login/start").url
         wait_until("the button", lambda: all(BUTTON in client.get(page).text for _ in range(6)))
         yield Visitor(client)

@@ -72,14 +72,14 @@ def call(platform: Platform, issuer: str) -> Iterator[Call]:
 
 
 def commands_of_the_guide(provider: str) -> list[list[str]]:
-    """Return the arguments of its commands about the province. Only the provider's address is replaced."""
+    """Return the arguments of its commands about the province. Only the provider's URL is replaced."""
     blocks = "".join(re.findall(r"```sh\n(.*?)```", GUIDE, re.DOTALL)).replace("\\\n", "").replace(EXAMPLE, provider)
     return [words[1:] for words in map(shlex.split, blocks.splitlines()) if NAME in words]
 
 
 def go(who: dict[str, Any], address: str) -> tuple[httpx2.Response, list[str]]:
-    """Open an address as this person, and agree to everything. Return the last page, and the `prompt` of each visit to
-    the provider."""
+    """Open a URL as this person, and agree to everything. Return the last page, and the `prompt` of each visit to the
+    provider."""
     prompts = []
 
     def note(request: httpx2.Request) -> None:

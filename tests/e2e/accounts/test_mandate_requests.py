@@ -20,7 +20,7 @@ CHILD, PARENTS = "citizen", ("officer5", "officer4", "officer3", "clerk2")
 Each test has another parent, since a phone number gets only few messages."""
 
 POLL_MILLISECONDS = 4_000
-"""How often the child's page asks for the parent's answer."""
+"""How often the child's page polls for the parent's answer."""
 
 
 def messages_to(platform, phone):
@@ -53,7 +53,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         asking.choose(child.locator("#item"), item)
         asking.follow(child.locator("main form button").first)
         wait_until("the message is there", lambda: len(messages_to(platform, phone)) > before)
-        # this address is in the message
+        # this URL is in the message
         parent.goto("/agree")
         answering = CountedWay(parent)
         answering.follow(parent.locator("form[action^='/agree/']:not([action$=decline]) button").first)
@@ -101,7 +101,7 @@ def test_its_pages_are_for_everybody(browser, base, who, tags):  # noqa: F811
 
 
 def in_each_language(page, tags, address=None):
-    """Check the page at this address, or else the present one. The last language stays."""
+    """Check the page at this URL, or else the present one. The last language stays."""
     address = address or page.url.partition("?")[0]
     for language in tags:
         page.goto(f"{address}?lang={language}")

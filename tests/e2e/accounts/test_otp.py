@@ -1,4 +1,4 @@
-"""A one-time code, from its transaction through all processes to the phone and the mailbox."""
+"""A one-time code (OTP), from its transaction through all processes to the phone and the mailbox."""
 
 from __future__ import annotations
 

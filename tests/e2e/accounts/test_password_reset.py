@@ -1,5 +1,5 @@
-"""Somebody has forgotten their password. In a browser, they get in again with the messages in their mailbox and on
-their phone."""
+"""Password reset: somebody has forgotten their password. In a browser, they get in again with the messages in their
+mailbox and on their phone."""
 
 from __future__ import annotations
 

@@ -36,7 +36,7 @@ def test_who_registers_in_the_middle_of_an_application_is_back_in_it(browser, ba
         expect(page.locator("h1")).to_have_text(say("step-up.title"))
         app = stack.enter_context(closing(oidc_client.sign_in(base, APP, said["phone"], password)))
         refused = app.post("/api/v1/cases", json={"item": ITEM, "form": form})
-        # the answer tells the client how to get a token that is good enough (RFC 9470, section 3)
+        # the response tells the client how to get a token that is good enough (RFC 9470, section 3)
         assert refused.status_code == httpx2.codes.UNAUTHORIZED
         challenge = refused.headers["www-authenticate"]
         assert 'error="insufficient_user_authentication"' in challenge

@@ -1,4 +1,4 @@
-"""Many people wait for an external login, or for the population register, and get no answer. Whoever signs in with a
+"""Many people wait for an external login, or for the population register, and get no response. Whoever signs in with a
 password is let in while they all still wait.
 
 Nobody's wait ends before the test ends it (`tests/long_timeouts.py`). So if the crowd held up a sign-in, it would never
@@ -85,7 +85,7 @@ class Visitor:
 
 
 class HangingLogin(Login):
-    """An external login that answers no request for a token until `released` is set, and then reports an outage."""
+    """An external login that responds to no request for a token until `released` is set, and then reports an outage."""
 
     def __init__(self) -> None:
         self.waiting: list[Any] = []
@@ -144,7 +144,7 @@ def test_a_population_register_that_hangs_holds_up_nobody_else(issuer, platform,
     ]
     with ThreadPoolExecutor(len(crowd)) as pool, frozen(platform.pids(stand_ins.process)):
         checked = [pool.submit(check, visitor) for visitor in crowd]
-        # whoever comes when too many wait is told so at once
+        # whoever comes when too many wait gets a 503 at once
         wait_until("all others wait", lambda: gone(checked))
         Visitor(issuer, network).sign_in()
         assert [each.result().status_code for each in checked if each.done()] == [503]

@@ -60,7 +60,7 @@ def open_sign_in(phone: Page, target: str, button: str) -> None:
 
 
 def count_what_people_do(phone: Page, issuer: str) -> Counter[str]:
-    """Count from now on what the person presses and types on our pages, as the browser tells it."""
+    """Count from now on what the person presses and types on our pages, as the browser reports it."""
     done = Counter[str]()
 
     def note(_: Any, what: str, where: str) -> None:

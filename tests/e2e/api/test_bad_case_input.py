@@ -1,4 +1,4 @@
-"""Bad input about cases, over the API as anybody sends it: a clear answer, and nothing half saved.
+"""Bad input about cases, over the API as anybody sends it: a clear error response, and nothing half saved.
 
 The rows of docs/integrate/api/errors.md.
 """
@@ -156,7 +156,7 @@ def test_one_key_for_another_request(people):
         problem_of(citizen.post(CASES, json=filing(people, item="elderly-card"), headers=key), 422)
         problem_of(citizen.post(CASES, json=filing(people, documents=[]), headers=key), 422)
     assert citizen.post(CASES, json=filing(people), headers=key).json()["number"] == number
-    # the answer was lost, and another version was published before the request is sent again
+    # the response was lost, and another version was published before the request is retried
     assert citizen.post(CASES, json=filing(people, item_version=1), headers=key).json()["number"] == number
 
 

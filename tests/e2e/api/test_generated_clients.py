@@ -1,5 +1,5 @@
-"""Generators of others make clients from the API's description, with the commands of the guide. The clients compile.
-With them, a program files a case, hands in a document, subscribes, and reads what is wrong with a request."""
+"""Third-party generators make clients from the OpenAPI document, with the commands of the guide. The clients compile.
+With them, a script files a case, hands in a document, subscribes, and reads what is wrong with a request."""
 
 from __future__ import annotations
 
@@ -54,8 +54,8 @@ def generate(folder: Path, issuer: str, generator: str) -> None:
 
 @pytest.fixture
 def given(people: People, issuer: str) -> dict[str, str]:
-    """Data for the programs that use a generated client: the platform's address, access tokens, a name, and a file to
-    hand in."""
+    """Data for the scripts that use a generated client: the platform's URL, access tokens, a name, and a file to hand
+    in."""
     asked = {"auth": ("dept-civil-affairs", SECRET), "data": {"grant_type": "client_credentials"}}
     department = httpx2.post(f"{issuer}/oauth/token", **asked).raise_for_status().json()["access_token"]
     return {
@@ -90,7 +90,7 @@ def test_a_client_in_typescript(tmp_path: Path, issuer: str, given: Mapping[str,
 
 @pytest.fixture(scope="module")
 def run_program(tmp_path_factory: pytest.TempPathFactory, issuer: str) -> Callable[[str, Mapping[str, str]], str]:
-    """Generate the client in Python. Return a function that checks the types of a program that uses it, and runs it."""
+    """Generate the client in Python. Return a function that checks the types of a script that uses it, and runs it."""
     folder = tmp_path_factory.mktemp("client")
     generate(folder, issuer, "openapi-python-client")
     (client,) = folder.glob("*/one_hall_client")

@@ -38,7 +38,7 @@ ANSWERS = {
     "partners": {"item": "elderly-card", "status": "submitted"},
     "api/ratings": {"score": 5},
 }
-"""What the last answer of each page's first example says."""
+"""What the last response of each page's first example contains."""
 
 
 RunFirstExample = Callable[[str], str]

@@ -28,7 +28,7 @@ def bank(issuer: str) -> Iterator[httpx2.Client]:
 
 
 def file(bank: httpx2.Client, reference: str | None = None) -> tuple[dict[str, str], str]:
-    """File a case for the demo's citizen. Return the answer, and the bank's reference."""
+    """File a case for the demo's citizen. Return the response body, and the bank's reference."""
     form, reference = bank.get(f"/api/v1/items/{ITEM}").json()["example"], reference or f"L-{uuid.uuid4().hex[:12]}"
     person = {"name": CITIZEN.name, "id_number": PARTICULARS["citizen"].id_number}
     said = {"item": ITEM, "form": form, "applicant": person, "reference": reference}

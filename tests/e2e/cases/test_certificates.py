@@ -59,7 +59,7 @@ def short_permit(onehall, platform, tmp_path_factory) -> str:
     file = tmp_path_factory.mktemp("items") / f"{SHORT}.yaml"
     file.write_text(yaml.safe_dump(item, allow_unicode=True), encoding="utf-8")
     onehall("catalogue", "publish", str(file))
-    # each replica loads the catalogue by itself, and any of them may get the next call
+    # each replica loads the catalogue by itself, and any of them may get the next RPC
     replicas = [each.environment for each in platform.programs if each.process == "cases"]
     wait_until("every replica has the new item", lambda: all(has_item(each, SHORT) for each in replicas))
     return SHORT
@@ -159,7 +159,7 @@ def test_a_certificate_shows_its_holders_photo(browser, base, people, short_perm
         drawn = phone.locator(".oh-shown__photo")
         assert drawn.evaluate("image => image.decode().then(() => image.naturalWidth)")
         expect(drawn).to_have_attribute("alt", say("result.photo"))
-        # whoever has kept it can remove it also when the photo does not arrive
+        # whoever has stored it on the phone can remove it also when the photo does not arrive
         phone.goto(f"/app/certificates/{number}-1")
         kept = phone.get_by_label(say("certificates.keep"))
         kept.check()

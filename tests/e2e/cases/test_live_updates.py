@@ -1,4 +1,5 @@
-"""The open page of a case learns over the real broker that the case has changed, but only while its session lasts."""
+"""Live updates (server-sent events): the open page of a case learns over the real broker that the case has changed, but
+only while its session lasts."""
 
 from __future__ import annotations
 
@@ -22,7 +23,7 @@ def is_news(message: Any) -> bool:
 
 
 def open_case(page: Page, number: str) -> None:
-    """Open the page of a case, and wait until it has connected to the address from which it learns of changes."""
+    """Open the page of a case, and wait until it has connected to its event stream."""
     sign_in_unseen(page)
     with page.expect_response(is_news):
         page.goto(f"/cases/{number}")

@@ -32,7 +32,7 @@ def approved(people: People) -> str:
 
 
 def sealed(people: People, number: str) -> bytes:
-    """Ask for the sealed document until there is one, and return it."""
+    """Poll for the document with the official seal until there is one, and return it."""
     address = f"/api/v1/cases/{number}/result/sealed"
 
     def ask() -> bytes | None:

@@ -49,7 +49,7 @@ def ask_for_address(people, number: str, note: str) -> None:
 
 
 def press_twice(page: Page, key: str) -> None:
-    """Press a button so that the browser sends the form twice, and shows the second answer."""
+    """Press a button so that the browser sends the form twice, and shows the second response."""
 
     def send_twice(route: Route) -> None:
         if route.request.method == "POST":

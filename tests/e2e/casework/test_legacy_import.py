@@ -1,4 +1,5 @@
-"""A case that came from another system goes on here: its owner finds it, and hears of it from now on."""
+"""Data import: a case that came from another system goes on here: its owner finds it, and is notified about it from now
+on."""
 
 from __future__ import annotations
 
@@ -18,7 +19,7 @@ CASES = "/api/v1/cases"
 
 @pytest.fixture(scope="module")
 def taken(onehall, tmp_path_factory):
-    """Two cases of the citizen that were taken over, by their former numbers. The second one is long overdue."""
+    """Two cases of the citizen that were taken over, by their legacy numbers. The second one is long overdue."""
     folder, number = tmp_path_factory.mktemp("export"), f"GA-{secrets.token_hex(6)}"
     system = FormerSystem(now=datetime.now(UTC))
     person = {"applyer_name": "陈晓明", "applyer_page_code": PARTICULARS["citizen"].id_number}
@@ -49,7 +50,7 @@ def test_nobody_hears_of_its_past_and_its_owner_hears_what_happens_now(people, t
     number, late = taken.values()
     people.act("officer", number, "request_correction", note="请补充现住址。", missing=[{"field": "current_address"}])
     assert wait_until("the applicant is told", lambda: news_of(people, number)) == ["case.correction-requested"]
-    # events are told in their order, so whatever the past has caused would be there by now
+    # events are notified in their order, so whatever the past has caused would be there by now
     assert news_of(people, late) == []
     history = people.history(late)
     assert history[-1]["event"] == "work.taken-over"

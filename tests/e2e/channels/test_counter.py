@@ -69,7 +69,7 @@ def test_to_file_and_accept_takes_three_pages_four_clicks_a_photo_and_no_typing(
             assert page.evaluate("window.printed")
             assert clerk.counted == (3, 6, 0)
         assert len(PdfReader(BytesIO(page.pdf(format="A4"))).pages) == 1
-        # the next card ends the visit. No address in the browser has told whose visit it was
+        # the next card ends the visit. No URL in the browser has revealed whose visit it was
         clerk.read(NEXT_CARD)
         expect(page.locator(".oh-on-behalf")).to_contain_text("陈*明")
     assert history(people, number) == [("case.submitted", "hall", "clerk"), ("case.accepted", "hall", "clerk")]

@@ -27,7 +27,7 @@ NEW = "blauer Regenschirm am Montag"
 
 @pytest.fixture
 def clerk(base):  # noqa: F811
-    """An API client for the program at the counter, in which a clerk is signed in."""
+    """An API client for the application at the counter, in which a clerk is signed in."""
     hall = oidc_client.Client("hall", f"{base}/hall/callback", SECRET)
     with closing(oidc_client.sign_in(base, hall, "clerk", PASSWORD)) as clerk:
         yield clerk

@@ -1,5 +1,5 @@
-"""What goes wrong at a counter: a result entered for the wrong case, a paper that was never there, a file in the wrong
-place, an angry citizen, and a messenger with the applications of others."""
+"""What goes wrong at a counter: a result entered for the wrong case, a document that was never there, a file under the
+wrong document, an angry citizen, and a messenger with the applications of others."""
 
 from __future__ import annotations
 

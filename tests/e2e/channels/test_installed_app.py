@@ -1,5 +1,5 @@
-"""The app in the real browser: it can be installed, and what is typed without a network is neither lost nor doubled,
-and shown to nobody else."""
+"""The installable app (PWA) in the real browser: it can be installed, and what is typed offline is neither lost nor
+duplicated, and shown to nobody else."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ MANIFEST = """async () => {
     return [manifest, await Promise.all(icons)];
 }"""
 NO_WORKER_COMES = "navigator.serviceWorker.register = () => new Promise(() => {})"
-"""On a bad network, the browser may take minutes to look for a newer worker."""
+"""On a bad network, the browser may take minutes to check for a newer service worker."""
 
 
 def begin_anew(page: Page) -> None:
@@ -192,7 +192,7 @@ def test_what_another_device_saves_while_this_one_sends_is_kept(phone, people, d
 
 
 def lose_saves(phone, draft, *, arrive: bool) -> None:
-    """Let the phone get no answer to what it saves in this draft. `arrive` says whether the gateway gets it."""
+    """Let the phone get no response to what it saves in this draft. `arrive` says whether the gateway gets it."""
 
     def lose(route):
         if route.request.method != "POST":
@@ -301,7 +301,7 @@ SPEAK_CHINESE = """async () => {
     const pages = (await cache.keys()).filter(({ url }) => url.includes("/app/offline") && !url.includes("/static/"));
     return Promise.all(pages.map(async (page) => (await cache.match(page)).headers.get("Content-Language")));
 }"""
-"""Does what a page does after a change of language. Returns the languages of the kept pages."""
+"""Does what a page does after a change of language. Returns the languages of the cached pages."""
 
 
 @pytest.mark.parametrize("failing", ["**/app/offline/items/*", long("**/app/offline")])

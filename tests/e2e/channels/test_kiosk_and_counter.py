@@ -39,7 +39,7 @@ def test_a_phone_lets_a_citizen_in_at_the_kiosk(browser, base):  # noqa: F811
         expect(phone.locator("main")).to_contain_text("Hall A")
         press(phone, "device.allow")
         expect(phone.locator("h1")).to_have_text(say("device-title.approved"))
-        # the kiosk finds the answer by itself, and shows the chosen page
+        # the kiosk polls for the approval, and shows the chosen page
         kiosk.wait_for_url("**/kiosk/cases")
         expect(kiosk.locator("h1")).to_have_text(say("cases.title"))
         press(kiosk, "kiosk.end")
@@ -90,7 +90,7 @@ def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
     with visiting(browser, base, language) as kiosk, visiting(browser, base, language) as hall:
         kiosk.goto("/kiosk/sign-in")
         press(kiosk, "kiosk.by-qr")
-        # the page loads itself again after five seconds, which would end the check. With this answer it stays
+        # the page loads itself again after five seconds, which would end the check. With this response it stays
         kiosk.route("**/kiosk/wait", lambda route: route.fulfill(status=204))
         require_for_everybody(kiosk, language)
         code = kiosk.locator(".oh-user-code").inner_text()

@@ -45,7 +45,7 @@ def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, peo
         sending = kiosk.get_by_role("button", name=say("kiosk-filing.next"))
         (way.click if scripts else way.follow)(sending)
         choice = kiosk.locator("button[name=delivery][value=hall]")
-        # the script changes the address when it shows this question, and `follow` would take that for the next page
+        # the script changes the URL when it shows this question, and `follow` would take that for the next page
         expect(choice).to_be_visible()
         way.follow(choice)
         expect(kiosk.locator(".oh-known")).to_contain_text(ADDRESS)

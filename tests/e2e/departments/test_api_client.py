@@ -1,4 +1,4 @@
-"""A department's programs call the API of a whole platform with the client of their package."""
+"""A department's applications call the API of a whole platform with the client of their package."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def program(issuer: str) -> Api:
 
 @pytest.fixture
 def api_of(people: People, issuer: str) -> Callable[[str], Api]:
-    """A function that returns the client of the API for a person. The person has signed in to a department's program,
-    which does not renew the token."""
+    """A function that returns the client of the API for a person. The person has signed in to a department's
+    application, which does not renew the token."""
     return lambda username: Api(PersonToken(issuer, people.sign_in(username).token["access_token"]))
 
 

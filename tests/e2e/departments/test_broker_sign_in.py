@@ -1,4 +1,4 @@
-"""A hospital's program signs in to the broker of a whole platform with a token. An operator can end its connection."""
+"""A hospital's client signs in to the broker of a whole platform with a token. An operator can end its connection."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def base(platform: Platform) -> str:
 
 @pytest.fixture
 def hospital(onehall: Callable[..., None]) -> Iterator[str]:
-    """A client for a hospital's program. The fixture yields its id, and disables it at the end."""
+    """An OAuth client of a hospital. The fixture yields its id, and disables it at the end."""
     owner = f"hospital-{uuid.uuid4().hex[:8]}"
     onehall(
         *("client", "add", f"{owner}-program", "--secret", SECRET, "--organisation", owner),
@@ -107,7 +107,7 @@ def answer_as(name: str) -> Event:
 
 def is_taken(connection: Any, sent_as: Event, says: Event | None = None) -> bool:
     """Publish an event, and return whether the broker accepts it from this connection. Its routing key is that of the
-    answer `sent_as`. With `says`, the message contains another event."""
+    answer `sent_as`. With `content`, the message contains another event."""
     channel = connection.channel()
     channel.confirm_delivery()
     event = Envelope(str(uuid.uuid4()), 1, datetime.now(UTC), "web", "program", says or sent_as)

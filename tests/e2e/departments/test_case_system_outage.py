@@ -1,5 +1,5 @@
-"""A department's own case system is off for three working days. Officers are warned and take all its cases back. Then
-it comes back, and sends what its officials have done meanwhile."""
+"""A department's own case system is down for three working days. Officers are warned and take all its cases back. Then
+it comes back, and sends what its officials have done in that time."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ _KEPT = {
     "notes": "SELECT id FROM case_notes WHERE number = ANY (:numbers) ORDER BY id",
     "files": "SELECT id FROM attachments WHERE number = ANY (:numbers) AND received > 0 ORDER BY id",
     "events": "SELECT id, routing_key FROM outbox WHERE subject = ANY (:numbers) ORDER BY id",
-    # these have other subjects, such as the looks in the access log
+    # these have other subjects, such as the entries in the access log
     "events of officials": "SELECT id, routing_key FROM outbox WHERE strpos(body, :system || '/') > 0 ORDER BY id",
 }
 
@@ -91,7 +91,7 @@ class Office:
                 assert deadline_timers.pass_time(tx, Due(number, due_at, json.loads(data)))
 
     def kept(self, numbers: Sequence[str]) -> dict[str, list[Any]]:
-        """Return everything that the platform keeps of these cases."""
+        """Return everything that the platform stores about these cases."""
         values = {"numbers": list(numbers), "system": self.system}
         return {name: self.ask("cases", statement, **values) for name, statement in _KEPT.items()}
 
@@ -139,7 +139,7 @@ def words_of(page: httpx2.Response) -> str:
 
 
 def send_everything(office: Office, number: str, versions: Sequence[int]) -> dict[str, httpx2.Response]:
-    """Let the system send each kind of act, with and without a version and a key. Return the answers."""
+    """Let the system send each kind of act, with and without a version and an idempotency key. Return the responses."""
     late: dict[str, httpx2.Response] = {}
     for version in ({}, {"If-Match": "*"}, *({"If-Match": f'"{each}"'} for each in versions)):
         for once in (dict, key):
@@ -180,7 +180,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     last_read = {number: read(number) for number in numbers}
     assert {case["assigned"] for case in last_read.values()} == {"me"}
 
-    # it is off. The day for accepting or deciding passes, and on the next morning officers are warned
+    # it is down. The day for accepting or deciding passes, and on the next morning officers are warned
     calendar = CALENDARS.of(SHIPPED.get(ITEM).region)
     days = [add_days(calendar, day_of(datetime.now(UTC)), count) for count in (1, 2, 3)]
     mails = KeptMails(platform.state.mail, only_new=True)
@@ -199,7 +199,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     )
     assert [number for number in numbers if number in warning.text] == numbers
 
-    # on the third day the supervisor is told
+    # on the third day the supervisor is notified
     office.begin_day(days[2], numbers)
 
     def escalated() -> set[str]:
@@ -226,7 +226,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     before = office.kept(numbers)
     assert all(before.values())
 
-    # it is back, and sends what its officials have done meanwhile
+    # it is back, and sends what its officials have done in that time
     late: dict[str, httpx2.Response] = {}
     for number in numbers:
         versions = (last_read[number]["sequence"], read(number)["sequence"])
@@ -234,7 +234,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     refusals = {name: (answer.status_code, answer.text and answer.json().get("needs")) for name, answer in late.items()}
     assert refusals == dict.fromkeys(late, (403, "assignment"))
 
-    # what was done before it went off counts as done, and the answer says that the case is no longer its own
+    # what was done before it went down counts as done, and the response says that the case is no longer its own
     repeated = [office.act(number, "accept", earlier[number]).raise_for_status().json() for number in accepted]
     assert [(case["status"], case["assigned"]) for case in repeated] == [
         ("accepted", "nobody"),

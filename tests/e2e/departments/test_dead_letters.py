@@ -1,5 +1,4 @@
-"""With its commands, a department sends any event to its program, and puts back or drops what the program
-gave up."""
+"""With its commands, a department triggers any event for its subscriber, and retries or drops its dead letters."""
 
 import uuid
 
@@ -77,8 +76,8 @@ def run(request, credentials, broker, subscription):
 
 @pytest.fixture
 def hear(credentials, broker, subscription):
-    """A function that runs a department's program until it has got `count` events, and returns them. With `fails`, the
-    program gives up each event."""
+    """A function that runs a department's subscriber until it has got `count` events, and returns them. With `fails`,
+    each event becomes a dead letter."""
 
     def hear_events(count, fails=False):
         heard = []

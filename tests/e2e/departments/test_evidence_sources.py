@@ -1,5 +1,4 @@
-"""Sources of evidence on a whole platform: a hospital's own program with an agreement, and a register that does not
-answer."""
+"""Sources of evidence on a whole platform: a hospital's own client with an agreement, and a register that is down."""
 
 import json
 import os
@@ -88,7 +87,7 @@ def agreement(onehall: Callable[..., str]) -> Iterator[str]:
 
 @pytest.fixture
 def program(platform: Platform, onehall: Callable[..., str]) -> Iterator[tuple[str, httpx2.Client]]:
-    """The hospital's own program, which is signed in by client credentials. The fixture yields its name and its HTTP
+    """The hospital's own client, which is signed in by client credentials. The fixture yields its name and its HTTP
     client."""
     name, base = f"hospital-{uuid.uuid4().hex[:8]}", platform.environment["ONEHALL_BASE_URL"]
     grant = ("--grant", "client_credentials", "--scope", "events evidence:answer", "--organisation", OWNER)
@@ -101,8 +100,7 @@ def program(platform: Platform, onehall: Callable[..., str]) -> Iterator[tuple[s
 
 @pytest.fixture
 def heard(platform: Platform, onehall: Callable[..., str], program: tuple[str, httpx2.Client]) -> Iterator[list]:
-    """A list of the events that the hospital's program has received from its queue. Each is a pair: subject and
-    type."""
+    """A list of the events that the hospital's client has received from its queue. Each is a pair: subject and type."""
     name, client = program
     types = ["evidence.requested", "evidence.withdrawn", "evidence.answer-refused"]
     wanted = [option for type_ in types for option in ("--type", type_)]
@@ -120,7 +118,8 @@ def heard(platform: Platform, onehall: Callable[..., str], program: tuple[str, h
 
 def test_a_hospital_hears_and_answers_for_as_long_as_its_agreement_says(citizen, agreement, program, heard, onehall):
     _, client = program
-    # for certificates whose number begins with U, the register is out of order. So only the program can answer
+    # for certificates whose number begins with U, the register is out of order. So only the hospital's client can
+    # answer
     number, open_number = citizen.file("U510000001"), citizen.file("U510000002")
     known, still_open = (str(citizen.sees(each)["id"]) for each in (number, open_number))
     for each in (known, still_open):
@@ -192,7 +191,7 @@ def test_a_register_that_is_away_is_asked_again_until_it_is_late_or_back(platfor
     try:
         number, late = citizen.file(CERTIFICATE), citizen.file("Z510000002")
         known, known_late = (str(citizen.sees(each)["id"]) for each in (number, late))
-        # the register was asked and did not answer. The question is put off, and delays no other case
+        # the register was asked and did not respond. The query is postponed, and delays no other case
         wait_until("it was asked", lambda: row(known)[0] > 0 and row(known)[1:] == (True, None))
         later(
             "UPDATE schedule SET due_at = now(), next_at = now() WHERE name = 'evidence-limit' AND key = :id",
@@ -203,7 +202,7 @@ def test_a_register_that_is_away_is_asked_again_until_it_is_late_or_back(platfor
         wait_until("it is asked no more", lambda: row(known_late)[2] == "late")
     finally:
         platform.start("stand-ins")
-    # as if minutes had passed: the register no longer rests, and the question is due
+    # as if minutes had passed: the register's backoff is over, and the query is due
     later("UPDATE registries SET rests_until = now() WHERE name = 'hospital' AND rests_until > now()", known)
     later(
         "UPDATE registry_questions SET next_attempt_at = now() WHERE evidence = CAST(:id AS uuid) AND outcome IS NULL",

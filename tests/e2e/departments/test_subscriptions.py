@@ -26,7 +26,7 @@ def base(platform):
 
 @pytest.fixture(scope="module")
 def client_of(base):
-    """Return an HTTP client for a program, with an access token of its own."""
+    """Return an HTTP client for an OAuth client, with an access token of its own."""
 
     def sign_in(client_id, secret=SECRET, **more):
         answer = httpx2.post(
@@ -155,7 +155,7 @@ def test_an_ended_one_loses_its_queue_and_its_name_is_free(department, subscribe
         except QueueNotFound:
             return True
         except BrokerUnreachable:
-            # RabbitMQ 3.10 closes a connection with code 541 if a program begins to read a queue that is just being
+            # RabbitMQ 3.10 closes a connection with code 541 if a consumer begins to read a queue that is just being
             # deleted
             return False
 

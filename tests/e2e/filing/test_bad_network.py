@@ -30,16 +30,15 @@ MESSAGE = "/messages/new"
 
 
 def page_to_correct(people: People, **missing: str) -> str:
-    """File an application for which something is missing. Return the address of the page on which citizen2 corrects
-    it."""
+    """File an application for which something is missing. Return the path of the page on which citizen2 corrects it."""
     number = people.file("citizen2").json()["number"]
     people.act("officer", number, "request_correction", note="?", missing=[missing]).raise_for_status()
     return f"/cases/{number}/correct"
 
 
 def lose(page: Page, address: str, method: str, *, after: int = 0, times: int = 1, hangs: bool = False) -> list[str]:
-    """Let requests fail, beginning `after` the first ones. If `hangs` is true, they are never answered. Return a list
-    that grows with each request to this address."""
+    """Let requests fail, beginning `after` the first ones. If `hangs` is true, they never get a response. Return a list
+    that grows with each request that matches `pattern`."""
     seen: list[str] = []
 
     def pass_on(route: Route) -> None:
@@ -231,7 +230,7 @@ def test_the_app_keeps_no_page_of_a_gateway_that_is_being_replaced(phone: Page) 
     phone.context.route("**/app/offline", answer_as_before)
     phone.goto("/app/")
     wait_until("the former gateway has answered", lambda: phone.evaluate("1") and answered)
-    # while a worker is being installed, Chromium does not begin anew for another page
+    # while a service worker is being installed, Chromium does not start again for another page
     is_over = "navigator.serviceWorker.getRegistration().then((found) => !found?.installing)"
     wait_until("the installation is over", lambda: phone.evaluate(is_over))
     phone.context.unroute_all(behavior="ignoreErrors")

@@ -1,4 +1,5 @@
-"""A form in the real browser is saved while somebody types. Nothing is lost, even if the connection breaks."""
+"""Autosave: a form in the real browser is saved while somebody types. Nothing is lost, even if the connection
+breaks."""
 
 from __future__ import annotations
 
@@ -46,8 +47,8 @@ class Saves:
             route.continue_()
 
     def after(self, milliseconds: int) -> Route:
-        """Let this much time pass on the page. Return the request that it sends meanwhile to save the draft. What the
-        page says afterwards is about this save."""
+        """Let this much time pass on the page. Return the request that it sends in that time to save the draft. What
+        the page says afterwards is about this save."""
         known = len(self._held)
         self._page.locator("#draft-status").evaluate("status => { status.textContent = ''; }")
         with self._page.expect_request(lambda request: request.method == "POST"):
@@ -165,7 +166,7 @@ def test_without_scripts_a_typo_that_is_undone_does_not_come_back_either(browser
     def save_and_say_nothing(route: Route) -> None:
         if route.request.method == "POST" and not lost:
             lost.append(route.fetch(max_redirects=0).text())
-            # with this answer the page stays as it is, like one to which somebody has gone back
+            # with this response the page stays as it is, like one to which somebody has gone back
             route.fulfill(status=204)
         else:
             route.continue_()

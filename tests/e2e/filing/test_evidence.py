@@ -1,4 +1,4 @@
-"""Evidence on the pages alone: consent, the source's answer, preview and use, the decision, and who looked at it."""
+"""Evidence on the pages alone: consent, the source's answer, preview and use, the decision, and who accessed it."""
 
 import pytest
 from playwright.sync_api import expect

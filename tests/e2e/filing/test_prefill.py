@@ -1,5 +1,5 @@
-"""The platform fills in what it knows about a citizen, also over the API: in the draft of the citizen's own program,
-and in another one."""
+"""Prefill: the platform fills in what it knows about a citizen, also over the API: in the draft of the citizen's own
+client, and in another one."""
 
 from __future__ import annotations
 

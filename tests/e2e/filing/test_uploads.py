@@ -1,4 +1,5 @@
-"""Files are handed in on the page of a draft, in pieces and over a connection that breaks, with the real browser."""
+"""Resumable uploads (tus): files are handed in on the page of a draft, in chunks and over a connection that breaks,
+with the real browser."""
 
 from __future__ import annotations
 
@@ -164,8 +165,8 @@ def test_an_upload_under_way_is_for_everybody(browser, base, draft, language):  
 
 
 def test_the_script_is_asked_for_the_files_own_page(base, people):  # noqa: F811
-    """The address for the scripts of our pages only accepts people who are signed in on these pages. An access token is
-    not enough."""
+    """The endpoint for the scripts of our pages only accepts people who are signed in on these pages. An access token
+    is not enough."""
     answer = people.sign_in("citizen").head(f"{base}/uploads/{uuid.uuid4()}", headers={"Tus-Resumable": "1.0.0"})
     assert answer.status_code == 401
 

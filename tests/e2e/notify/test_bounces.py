@@ -1,4 +1,4 @@
-"""A mail cannot be delivered: from the report in the mailbox to the page that tells its recipient."""
+"""A mail bounces: from the report in the mailbox to the page that notifies its recipient."""
 
 from __future__ import annotations
 

@@ -62,7 +62,7 @@ def reader(base):
 
 
 def write(browser, **typed):
-    """Send the form of a new bulletin. Return the answer, which is the preview if nothing is wrong."""
+    """Send the form of a new bulletin. Return the response, which is the preview if nothing is wrong."""
     form = browser.get(f"{HERE}/new")
     address = re.search(rf'action="({HERE}/[0-9a-f-]+/edit)"', form.text)[1]
     said = {"revision": "0", "kind": "policy", "title-en": "Free buses", "text-en": "From May on."}

@@ -1,5 +1,5 @@
-"""Notices in a browser, from the button that switches them on. Only the browser's own part is replaced, because a real
-subscription would be made at the server of the browser's maker."""
+"""Web Push notifications in a browser, from the button that switches them on. Only the browser's own part is replaced,
+because a real subscription would be made at the server of the browser's maker."""
 
 from __future__ import annotations
 

@@ -43,7 +43,7 @@ def person(apache: Apache) -> Iterator[Person]:
 
 
 def sign_in(person: Person, apache: Apache) -> httpx2.Response:
-    """Open a page that needs a sign-in, and sign in. The answer comes from Apache, to which the provider has sent the
+    """Open a page that needs a sign-in, and sign in. The response comes from Apache, to which the provider has sent the
     browser back."""
     asked = person.browser.get(f"{apache.url}/index.html")
     assert asked.status_code == 302, apache.log.read_text()

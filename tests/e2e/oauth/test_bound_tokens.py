@@ -1,5 +1,5 @@
-"""Tokens on a whole platform: those that are bound to a key, those of a client with pairwise subjects, and those signed
-by new keys."""
+"""Tokens on a whole platform: those that are bound to a key (DPoP), those of a client with pairwise subjects, and those
+signed by new keys."""
 
 from __future__ import annotations
 

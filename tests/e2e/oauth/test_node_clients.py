@@ -1,4 +1,5 @@
-"""Relying parties in Node: `openid-client` and `oauth4webapi`, which register, sign people in and check our answers."""
+"""Relying parties in Node: `openid-client` and `oauth4webapi`, which register, sign people in and check our
+responses."""
 
 from __future__ import annotations
 
@@ -139,7 +140,7 @@ def test_the_example_of_the_guide_signs_somebody_in(issuer: str, onehall: Callab
     options = ("--secret", "s+3 cret", "--redirect-uri", redirect_uri, "--scope", "openid profile")
     onehall("client", "add", name, *options)
     yours = {"ISSUER": issuer, "CLIENT_ID": name, "CLIENT_SECRET": "s+3 cret", "REDIRECT_URI": redirect_uri}
-    # a program without a file finds its modules in the folder where it is started
+    # a script without a file finds its modules in the folder where it is started
     command = [*node(), "--input-type=module", "--eval", example]
     with (
         closing(Person(redirect_uri=redirect_uri)) as person,

@@ -1,5 +1,6 @@
-"""A program that nobody here has written registers itself, pushes its requests, signs them, and gets answers by a form.
-Everything runs over HTTP and in a real browser, which applies the content security policy of the pages."""
+"""A third-party client uses dynamic registration, pushed authorization requests (PAR), `private_key_jwt` and the
+response mode `form_post`. Everything runs over HTTP and in a real browser, which applies the content security policy of
+the pages."""
 
 from __future__ import annotations
 
@@ -29,8 +30,8 @@ from tests.variants import languages, with_and_without_scripts
 
 
 class Callback:
-    """The server of a program to which browsers return after the sign-in. `answers` are the forms that they have posted
-    to it."""
+    """The server of a client to which browsers return after the sign-in. `responses` are the forms that they have
+    posted to it."""
 
     def __init__(self) -> None:
         self.answers: list[dict[str, str]] = []
@@ -57,7 +58,7 @@ class Callback:
 
 
 class Program:
-    """A program that has registered itself as a client of the platform's sign-in."""
+    """An application that has registered itself as an OpenID Connect client of the platform."""
 
     def __init__(self, base: str, registration_token: str, callback: Callback) -> None:
         self.key = ECKey.generate_key("P-256")
@@ -85,7 +86,7 @@ class Program:
         return httpx2.post(self.endpoints[f"{endpoint}_endpoint"], data=form | proof)
 
     def push(self, verifier: str, **more: str) -> str:
-        """Send an authorization request to the provider in advance (a pushed request). Return the address at which the
+        """Send an authorization request to the provider in advance (a pushed request). Return the URL at which the
         person then signs in."""
         request = {
             "response_type": "code",

@@ -1,4 +1,4 @@
-"""One login: after a sign-in, a second client asks for no password. Clients of others ask for consent."""
+"""Single sign-on: after a sign-in, a second client asks for no password. Third-party clients ask for consent."""
 
 from contextlib import closing
 

@@ -1,4 +1,4 @@
-"""The queue through which a service gets its calls is deleted while all services work."""
+"""The RPC queue of a service is deleted while all services work."""
 
 from contextlib import closing
 

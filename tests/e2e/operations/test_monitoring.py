@@ -41,7 +41,7 @@ def ask(platform: Platform) -> Iterator[Ask]:
     with TemporaryDirectory(prefix="onehall-prometheus-") as name:
         folder = Path(name)
         content = monitoring.configuration([(each.process, each.port) for each in platform.programs], free_port())
-        # a gateway that has served all tests has thousands of metrics, so it needs time between two answers
+        # a gateway that has served all tests has thousands of metrics, so it needs time between two scrapes
         content["global"] = {"scrape_interval": "5s", "evaluation_interval": "1s"}
         # Prometheus does not run as root, and may not be able to read a checkout that belongs to root
         rules = folder / "alerts.yml"
@@ -75,7 +75,7 @@ def test_the_dashboard_has_something_to_show_after_the_demo(ask: Ask, platform: 
     with pytest.MonkeyPatch.context() as patch:
         for name, value in platform.environment.items():
             patch.setenv(name, value)
-        # Prometheus must have asked once before, or it does not see how much the counters grow
+        # Prometheus must have scraped once before, or it does not see how much the counters grow
         wait_until("the door was asked", lambda: ask("query", query="onehall_acts_total")["result"])
         play_story(platform.environment["ONEHALL_BASE_URL"])
     for query in queries():

@@ -1,4 +1,4 @@
-"""Every process reports its state, and a request can be followed through all of them."""
+"""Every process has a health check and metrics, and a request can be traced through all of them."""
 
 import itertools
 import json
@@ -30,16 +30,16 @@ def test_a_process_is_healthy_and_shows_its_metrics(platform, name):
 WITH_AN_UPSTREAM = {"onehall_upstream_sign_ins_total", "onehall_office_reads_total"}
 """Metrics that only exist if the platform has an upstream, an external login."""
 KNOWN_WHEN_CALLED = {"onehall_http_requests_total", "onehall_rpc_seconds_count"}
-"""Metrics that do not exist before the first call, because their labels name routes and methods.
+"""Metrics that do not exist before the first request, because their labels name routes and methods.
 
-This does no harm. Only alerts about faults that last use these metrics, and such alerts also fire if the first fault
-was missed.
+This does no harm. Only alerts about failures that last use these metrics, and such alerts also fire if the first
+failure was missed.
 """
 
 
 @pytest.mark.slow
 def test_what_alerts_count_is_there_before_it_happens(platform):
-    """The counter must exist before the first fault, or Prometheus does not see this fault."""
+    """The counter must exist before the first failure, or Prometheus does not see this failure."""
     shown = [
         (sample.name, sample.labels)
         for name in PROCESSES

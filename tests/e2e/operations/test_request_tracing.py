@@ -1,5 +1,5 @@
-"""The id of a request can be found in the logs of every process, from the gateway to the mail that the request
-causes."""
+"""The correlation id of a request can be found in the logs of every process, from the gateway to the mail that the
+request causes."""
 
 from __future__ import annotations
 

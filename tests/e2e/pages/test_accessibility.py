@@ -1,4 +1,5 @@
-"""People with unsteady hands can press everything on a phone, and people who hear the page know where they are."""
+"""Accessibility: people with unsteady hands can press everything on a phone, and people who hear the page know where
+they are."""
 
 from __future__ import annotations
 

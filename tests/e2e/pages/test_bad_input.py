@@ -1,4 +1,4 @@
-"""Bad input gets a clear answer that says what to do, and changes nothing."""
+"""Bad input gets a clear error response that says what to do, and changes nothing."""
 
 import uuid
 
@@ -60,8 +60,8 @@ def test_a_refused_sign_in_says_the_same_whatever_the_reason(browser, username, 
 def test_an_unknown_client_or_address_is_never_redirected_to(browser, change):
     response = browser.get("/oauth/authorize", params=authorization(**change))
     if change == {"redirect_uri": None}:
-        # if a client has registered only one address, a request may leave it out (RFC 6749, section 3.1.2.3). `app` has
-        # several
+        # if a client has registered only one redirect URI, a request may leave it out (RFC 6749, section 3.1.2.3).
+        # `app` has several
         assert "evil" not in response.headers.get("Location", "")
     assert response.status_code == httpx2.codes.BAD_REQUEST
     assert "Location" not in response.headers

@@ -141,8 +141,7 @@ def test_consent_is_given_or_not(browser, base, button, answer):
         sign_in(page)
         scopes = [say.word("scope", name) for name in ("openid", "email")]
         expect(page.locator(".oh-columns__text li")).to_have_text(scopes)
-        # no server listens at this address. The page's policy must allow the browser to go there, so the attempt is
-        # enough
+        # no server listens at this URL. The page's CSP must allow the browser to go there, so the attempt is enough
         with page.expect_request(lambda request: request.url.startswith(RP_TEST.redirect_uri)) as asked:
             page.get_by_role("button", name=say(button), exact=True).click()
     assert answer in asked.value.url
@@ -155,7 +154,7 @@ def test_a_wrong_password_says_the_same_for_everybody(browser, base):
     for username in ("citizen", "nobody"):
         with visiting(browser, base) as page:
             page.goto("/login/start")
-            # an address with a parameter that only this sign-in has
+            # a URL with a parameter that only this sign-in has
             page.goto("/login?next=%2Fcases")
             sign_in(page, username, "wrong")
             expect(page.get_by_role("alert").get_by_role("link")).to_have_text(say("sign-in.refused"))
@@ -345,7 +344,7 @@ REFUSED = {
     "empty message": ("citizen", "/messages/new"),
 }
 """Pages with a form. If somebody sends the empty form, the page must say what is wrong. Each has its reader and its
-address."""
+path."""
 
 
 in_english = pytest.mark.parametrize("language", ["en", *(long(tag, id=f"{tag}-full") for tag in LANGUAGES)])
@@ -401,7 +400,7 @@ def test_the_consent_page_is_for_everybody(signed_in, base, language):
 @also_in_full
 def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, people):
     """People type the code of a case or a document once. The links to other languages must keep it, although it is in
-    no address."""
+    no URL."""
     about = f"/api/v1/cases/{cases['closed']}"
     progress, result = (people.sign_in("citizen").get(about + part).json() for part in ("", "/result/details"))
     typed = {

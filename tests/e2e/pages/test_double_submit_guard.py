@@ -1,4 +1,5 @@
-"""Two quick presses in a browser: the second one hits a page that nobody has looked at yet, and does nothing."""
+"""The double-submit guard in a browser: the second of two quick presses hits a page that nobody has read yet, and does
+nothing."""
 
 from __future__ import annotations
 
@@ -32,8 +33,8 @@ window.setTimeout = (act, pause, ...others) => {
     window.letMomentPass = () => wait(act, pause, ...others);
     return 0;
 };"""
-"""Holds back the timer that ends the moment until `look_at`, so that a test on a busy machine still presses within
-it."""
+"""Holds back the timer that ends the guard interval until `wait_out_guard`, so that a test on a busy machine still
+presses within it."""
 
 
 @contextmanager
@@ -45,8 +46,8 @@ def visiting(browser: Browser, base: str, language: str = "en", *, scripts: bool
 
 
 def press_at_once(button: Locator) -> None:
-    """Press a button within the first moment of its page. Without scripts, the gateway knows when that was, so let the
-    page be new."""
+    """Press a button within the guard interval of its page. Without scripts, the gateway knows when that was, so let
+    the page be new."""
     # the button's page may still be on its way
     expect(button).to_be_visible()
     # the gateway ignores a time that is six seconds ahead
@@ -56,7 +57,7 @@ def press_at_once(button: Locator) -> None:
 
 
 def look_at(page: Page, *, scripts: bool) -> None:
-    """Look at a page until its buttons work."""
+    """Let the guard interval of a page pass, so that its buttons work."""
     if scripts:
         page.evaluate("window.letMomentPass()")
         expect(page.locator(FIELD)).to_have_count(0)

@@ -21,7 +21,7 @@ ITEM = "residence-permit"
 
 @pytest.fixture
 def draft(people):
-    """Make a draft, and yield its address. It is deleted after the test."""
+    """Make a draft, and yield its path. It is deleted after the test."""
     citizen = people.sign_in("citizen")
     filled = {"item": ITEM, "form": people.example(ITEM)}
     made = citizen.post("/api/v1/drafts", json=filled).raise_for_status().json()["id"]
@@ -94,7 +94,7 @@ def test_who_does_not_wait_until_a_form_is_sent_finds_it_again(browser, base):  
         open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.locator("#kind-report").check()
-        # the browser stays on the page, as long as there is no answer
+        # the browser stays on the page, as long as there is no response
         page.route(f"**{MESSAGE}", lambda route: route.fulfill(status=204))
         with page.expect_response(f"**{MESSAGE}"):
             page.locator("main form button.govuk-button").last.click(no_wait_after=True)

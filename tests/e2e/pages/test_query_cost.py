@@ -1,7 +1,7 @@
-"""How many calls and SQL statements the pages take that people open most.
+"""How many RPCs and SQL statements the pages take that people open most.
 
 A change that makes a page more expensive has to change its number here, and its commit gives the reason. The services'
-own code answers in this process, where its statements are seen.
+own code runs in this process, where its statements are seen.
 """
 
 from __future__ import annotations
@@ -57,20 +57,18 @@ COSTS = {
     ("officer", "/work"): (1, 2),
     ("officer", "/cases/{open}"): (1, 6),
 }
-"""The cost of each page, by its reader and its address: how many calls of services and how many SQL statements it
-needs.
+"""The cost of each page, by its reader and its path: how many RPCs and how many SQL statements it needs.
 
-In an address, `open` is a case that was just filed, `closed` one that was approved, and `form` the first questions of a
+In a path, `open` is a case that was just filed, `closed` one that was approved, and `form` the first questions of a
 draft.
 """
 
 REMEMBERED = ("cases.get_guide", "cases.get_item")
-"""Calls that are not counted. Their answers are the same for everybody, so the gateway makes them only once a
-second."""
+"""RPCs that are not counted. Their responses are the same for everybody, so the gateway caches them for a second."""
 
 
 class InThisProcess(Direct):
-    """Answers the gateway's calls in the process of the tests, with the services' own code. It records how many SQL
+    """Serves the gateway's RPCs in the process of the tests, with the services' own code. It records how many SQL
     statements each request needs."""
 
     def __init__(self, platform: Platform, settings: GatewaySettings) -> None:

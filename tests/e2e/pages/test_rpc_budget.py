@@ -1,5 +1,5 @@
-"""A page is fast if the gateway makes few calls of services for it. Each page may need two calls at most, whatever it
-shows."""
+"""The RPC budget of pages. A page is fast if the gateway makes few RPCs for it, so each may need two at most, whatever
+it shows."""
 
 from __future__ import annotations
 
@@ -31,18 +31,18 @@ MOST = 2
 
 
 WITHOUT_END = "/news"
-"""The end of the address from which an open page gets its events. It is not counted, because the answer never ends."""
+"""The end of the path from which an open page gets its events. It is not counted, because the response never ends."""
 NO_PAGES = ("/oauth/", "/.well-known/", "/callback", "/hall/callback", "/healthz", "/readyz", "/metrics", "/statusz")
 FILES = (
     *("/account/data.json", "/cases/export.csv", "/cases/export.xlsx"),
     *("/department/ratings.xlsx", "/work/rectifications.xlsx", "/work/messages.xlsx", "/work/said.xlsx"),
 )
-"""Addresses of files that may need more calls. They contain all data of a person from every service, or a whole
-list, which is read in portions."""
+"""Paths of files that may need more RPCs. They contain all data of a person from every service, or a whole list, which
+is read in batches."""
 
 
 class CountingRpc(Rpc):
-    """Calls the services of the platform over HTTP. It records the calls that were made for each request."""
+    """Calls the services of the platform over HTTP. It records the RPCs that were made for each request."""
 
     def __init__(self, settings: GatewaySettings) -> None:
         # this object never connects to the broker
@@ -75,7 +75,7 @@ def test_no_page_asks_for_more_than_two_things(settings: GatewaySettings, people
 
 
 async def count_calls(settings: GatewaySettings, number: str) -> dict[tuple[str, str], tuple[int, list[str]]]:
-    """Open every page as every visitor. Map each visitor and address to the status of the answer, and to the calls that
+    """Open every page as every visitor. Map each visitor and path to the status of the response, and to the RPCs that
     were made for it."""
     rpc = CountingRpc(settings)
     app = create_app(settings, rpc)

@@ -41,7 +41,7 @@ def nothing_stays(cases_database):
 
 
 class Replica:
-    """The catalogue as another process has it in memory. Call it to get the catalogue. `looks` reads changes from the
+    """The catalogue as another process has it in memory. Call it to get the catalogue. `refresh` reads changes from the
     database, which the process does by a timer."""
 
     def __init__(self, process, database):
@@ -319,7 +319,7 @@ def test_a_broken_row_imports_nothing(run, replica):
 
 
 def test_a_department_has_one_name(run, replica):
-    """The name is the same with any place in front of it. The spelling of the list is kept."""
+    """The name is the same with any place name in front of it. The spelling of the list is kept."""
     read, records = replica(), own_rows(2)
     records[0] |= {"department": "区民政局"}
     records[1] |= {"department": "广安市广安区民政局"}

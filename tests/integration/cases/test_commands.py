@@ -109,7 +109,7 @@ def test_answers_are_kept_as_they_are_meant(submit, act, cases_database, citizen
 
 @pytest.mark.bad_input("null for a member, or an answer in a form, that may be left out")
 def test_null_is_no_answer(submit, cases_database, citizen):
-    """Many programs write null for a question that they leave out."""
+    """Many clients write null for a question that they leave out."""
     right, key = example("sole-trader"), str(uuid.uuid4())
     right.pop("email", None)
     case = submit("sole-trader", right | {"email": None}, key)
@@ -225,7 +225,7 @@ def test_the_same_key_with_another_request(submit):
 
 @pytest.mark.bad_input("the same request under its key, after its item has changed")
 def test_a_request_that_is_sent_again_after_its_item_has_changed_gives_its_case(submit, citizen, cases_database):
-    """The first answer may have been lost. The case was filed, even if the new form would refuse it."""
+    """The first response may have been lost. The case was filed, even if the new form would refuse it."""
     number = submit(key="k-7")["number"]
     newer = copy.deepcopy(CATALOGUE.get("elderly-card").description) | {"version": 99}
     newer["form"]["required"].append("nickname")

@@ -1,5 +1,5 @@
-"""A case is filed at the hall of another region, and decided where it belongs, over a real PostgreSQL. The history says
-who passed what to whom."""
+"""A case is filed at the hall of another region, and decided where it belongs, over a real PostgreSQL. The history
+records who passed what to whom."""
 
 import uuid
 from dataclasses import replace

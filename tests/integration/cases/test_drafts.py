@@ -1,5 +1,5 @@
-"""Drafts over a real PostgreSQL: they are kept sealed and as typed, continued on other devices, filed once, and deleted
-in the end."""
+"""Drafts over a real PostgreSQL: they are stored encrypted and as typed, continued on other devices, filed once, and
+deleted in the end."""
 
 import copy
 import uuid
@@ -202,7 +202,7 @@ def test_a_change_on_the_etag_is_all_or_nothing(alice):
 
 def test_nobody_has_a_conflict_with_what_they_saved_before(alice):
     draft = alice.begin(full_name="right")
-    alice.save(draft, 1, None, save="page.1", full_name="wrong")  # nobody gets this answer
+    alice.save(draft, 1, None, save="page.1", full_name="wrong")  # this response is lost
     saved = alice.save(draft, 1, None, save="page.2", full_name="right")
     assert (saved["form"]["full_name"], saved["conflicts"]) == ("right", [])
     assert alice.save(draft, 1, None, save="page.1", full_name="wrong")["form"]["full_name"] == "right"
@@ -309,7 +309,7 @@ def test_a_draft_that_is_not_right_stays_one(alice):
 def test_a_draft_says_what_is_wrong_and_files_only_what_is_asked(alice):
     draft = alice.begin(**{**EXAMPLE, "delivery": "hall", "telephone": "no number"})
     faults = alice._do(queries.get_draft, draft)["faults"]
-    # the postal code is no fault, because the form does not ask for it with these answers
+    # the postal code is no error, because the form does not ask for it with these answers
     assert [each["pointer"] for each in faults] == ["/form/telephone"]
     alice.save(draft, 1, telephone=EXAMPLE["telephone"])
     assert alice._do(queries.get_draft, draft)["faults"] == []

@@ -1,5 +1,5 @@
-"""Whoever applies again reads first what they have of the service already. A draft says that its service was filed
-meanwhile, and stays."""
+"""Duplicate applications: whoever applies again first sees their existing cases of the service. A draft shows that its
+service has since been filed, and is not deleted."""
 
 import uuid
 from dataclasses import replace

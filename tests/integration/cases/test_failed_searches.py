@@ -1,4 +1,4 @@
-"""What people search for in vain is masked at night, and then tells a department what to mend."""
+"""Searches without results are masked at night, and then show a department what to fix."""
 
 from contextlib import contextmanager
 from datetime import UTC, date, datetime, timedelta
@@ -22,7 +22,7 @@ OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
 
 
 class Searches:
-    """The table of searches, in one transaction that is undone after the test."""
+    """The table of searches, in one transaction that is rolled back after the test."""
 
     def __init__(self, session):
         self.session = session

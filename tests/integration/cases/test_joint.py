@@ -420,7 +420,7 @@ STEPS = st.lists(
 )
 @given(steps=STEPS)
 def test_whatever_is_decided_in_whatever_order_no_part_is_lost_or_begun_wrongly(cases_database, steps):
-    """Each step is tried twice, as by a caller who has received no answer."""
+    """Each step is tried twice, as by a caller who has received no response."""
     birth = Birth(cases_database, Actor(subject=str(uuid.uuid4()), client="web"))
     birth.file()
     was_approved = False

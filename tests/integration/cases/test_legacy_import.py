@@ -1,4 +1,5 @@
-"""`onehall case take-over`: running cases of another system go on here, once, and nobody hears of their past."""
+"""`onehall case take-over`, the legacy data import: running cases of another system continue here, are imported once,
+and their past triggers no notifications."""
 
 from __future__ import annotations
 
@@ -42,7 +43,7 @@ OFFICER = Actor("eve", "web", roles=("officer",), department="civil-affairs", sc
 
 @pytest.fixture
 def system():
-    """A former system whose case numbers are new."""
+    """A legacy system whose case numbers are new."""
     return FormerSystem(now=datetime.now(UTC))
 
 
@@ -54,7 +55,7 @@ def number():
 @pytest.fixture
 def run(seeded, cases_database, tmp_path):
     """A function that exports a system and takes over its cases. It returns the exit code, the new numbers by the
-    former ones, and what was said."""
+    legacy ones, and the report."""
     environment = {
         "ONEHALL_ENVIRONMENT": "local",
         "ONEHALL_BASE_URL": BASE,

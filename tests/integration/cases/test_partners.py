@@ -116,7 +116,7 @@ class Town:
         return said | {"applicant": {"name": APPLICANT, "id_number": id_number}} | changes
 
     def refused(self, status: int, by: Person | None = None, **filing: Any) -> list[str]:
-        """File something that must be refused. Return the places that the answer names."""
+        """File something that must be refused. Return the JSON pointers of the response's errors."""
         before = self.count()
         answer = (by or self.bank).send("POST", "/cases", json=filing)
         assert (answer.status_code, self.count()) == (status, before), answer.text

@@ -1,5 +1,5 @@
-"""The platform does not ask for what it knows, over a real PostgreSQL: where the answers come from, and who may get
-them."""
+"""Prefilling: the platform does not ask for what it knows, over a real PostgreSQL: where the answers come from, and who
+may get them."""
 
 import uuid
 from dataclasses import replace

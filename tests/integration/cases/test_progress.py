@@ -37,8 +37,8 @@ def calling_from(address):
 
 @pytest.fixture(autouse=True)
 def address():
-    """Let each test call from another network. The limits for wrong codes count by address, so tests would otherwise
-    lock each other out."""
+    """Let each test call from another network. The rate limits for wrong codes count by IP address, so tests would
+    otherwise lock each other out."""
     with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
         yield
 
@@ -59,8 +59,8 @@ class Progress:
             return queries.code_for(transaction(session, actor or self.citizen), KEYS, self.case)
 
     def look(self, code, number=None, keys=KEYS):
-        """Look up the progress of a case by its code, as the entrypoint does. A wrong code counts as a try, although
-        this raises an error."""
+        """Look up the progress of a case by its code, as the entrypoint does. A wrong code counts as an attempt,
+        although this raises an error."""
         with self.database.transaction() as session:
             found = queries.look_up(
                 transaction(session, now=self.now), keys, self.number if number is None else number, code
@@ -123,7 +123,7 @@ def test_the_code_may_be_typed_as_people_type(progress):
 
 
 def test_a_code_of_a_former_release_opens_its_case_with_the_number():
-    """People still have receipts with codes of former releases."""
+    """People still have receipts with codes of previous releases."""
     number, codes = "202612220000000030", ("tqnz-n56b-pdk8", "3t4y-r9e3-njzu")
     assert [KEYS.is_right(number, renewals, code) for renewals, code in enumerate(codes)] == [True, True]
     assert not KEYS.is_right(number, 1, codes[0])
@@ -138,7 +138,7 @@ def test_a_case_has_a_new_code_each_time_however_often(progress):
 
 
 def test_no_number_of_new_codes_keeps_mails_from_being_written():
-    """The links in many people's mails are made in one batch, which must not fail."""
+    """The links in many people's emails are made in one batch, which must not fail."""
     now, number = datetime(2026, 12, 22, tzinfo=UTC), "202612220000000030"
     assert KEYS.open_link(KEYS.link_to(number, 2**31 - 1, now), now) == Opened(number, 2**31 - 1)
 

@@ -1,4 +1,4 @@
-"""Who may read which part of a case, and how lists are divided into pages."""
+"""Who may read which part of a case, and how lists are paginated."""
 
 import uuid
 from dataclasses import replace
@@ -79,7 +79,7 @@ def test_my_cases_in_full_are_only_my_own(read, submit, citizen):
 def test_get_case(read, submit, citizen, actor):
     number = submit()
     case = read(queries.get_case, actor, number)
-    # other cases of these tests have the same answers, which only staff are told
+    # other cases of these tests have the same answers, which only staff see
     case.pop("repeats", None)
     assert case == read(queries.get_case, citizen, number)
     assert case["form"] == CATALOGUE.get("elderly-card").description["example"]
@@ -239,7 +239,7 @@ MANY_IN_WORK = """
 
 def plan_with(database, index, query):
     """Return PostgreSQL's plan for a query if it has to use this index. For this, all other indexes are removed for a
-    moment, and everything is undone."""
+    moment, and everything is rolled back."""
     with database.transaction() as session:
         for (drop,) in session.execute(text(OTHER_INDEXES), {"index": index}).all():
             session.execute(text(drop))

@@ -551,7 +551,7 @@ def test_a_reference_is_used_once(agree, organisation):
 
 
 def former(rows, name):
-    """Return the former filters of a subscription as routing patterns, beginning with the oldest."""
+    """Return the previous filters of a subscription as routing patterns, beginning with the oldest."""
     statement = "SELECT patterns FROM former_filters WHERE queue LIKE :queue ORDER BY id"
     return [patterns for (patterns,) in rows(statement, queue=f"%.{name}")]
 

@@ -1,5 +1,5 @@
-"""The invented year of the demo: exactly the planted faults stand out in its last month, and nothing in a month without
-faults."""
+"""The invented year of the demo: exactly the planted problems stand out in its last month, and nothing in a month
+without problems."""
 
 import uuid
 from dataclasses import replace

@@ -1,5 +1,5 @@
-"""The questions of an operator at night, with real databases and a real broker. Every command answers, without a
-traceback and without anybody's address."""
+"""An operator's diagnostic commands, with real databases and a real broker. Every command responds without a traceback
+and without anybody's email address."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Two accounts of one person are joined. Everything that a service has stored for the former account then belongs to
-the other one."""
+"""Account merge: two accounts of one person are joined. Everything that a service has stored for the merged account
+then belongs to the other one."""
 
 import inspect
 import re

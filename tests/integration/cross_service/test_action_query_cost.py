@@ -1,5 +1,5 @@
-"""How many statements and events an act causes. A change that makes an act more expensive has to change its number
-here, and its commit gives the reason."""
+"""How many statements and events an action causes. A change that makes an action more expensive has to change its
+number here, and its commit gives the reason."""
 
 import uuid
 from datetime import UTC, datetime

@@ -1,5 +1,5 @@
-"""No list needs more statements if it has more rows. This file has the lists of all services, except some of `cases`
-(`tests/integration/cases/test_lists.py`)."""
+"""N+1 queries: no list needs more statements if it has more rows. This file has the lists of all services, except some
+of `cases` (`tests/integration/cases/test_lists.py`)."""
 
 import uuid
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""Answers to requests for evidence are sealed. Each reaches the broker, or its sender learns why not."""
+"""Answers to requests for evidence are encrypted. Each reaches the broker, or its sender learns why not."""
 
 from __future__ import annotations
 
@@ -42,8 +42,8 @@ def channel(amqp_uri: str) -> Iterator[Any]:
 
 @dataclass(frozen=True, slots=True)
 class Credentials(ClientCredentials):
-    """Credentials of a program that do not need a provider. They return these tokens one after another. After the last
-    one, they behave as if the provider were away."""
+    """Credentials of a client that do not need a provider. They return these tokens one after another. After the last
+    one, they behave as if the provider were down."""
 
     tokens: list[AccessToken] = field(default_factory=list)
 

@@ -1,5 +1,5 @@
-"""The program of the guide for JavaScript, unchanged and with a real broker. The provider gives the answers that a test
-sets."""
+"""The program of the guide for JavaScript, unchanged and with a real broker. The provider returns the responses that a
+test sets."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ class Department:
                 process.kill()
 
     def hurry(self) -> None:
-        """Shorten the pauses that the program makes before it tries again, so that the test need not wait."""
+        """Shorten the pauses that the program makes before it retries, so that the test need not wait."""
         text = LIBRARY.replace("[1, 5, 15, 60]", "[0.01, 0.01, 0.01, 0.01]").replace("?? 10", "?? 0.01")
         assert text.count("0.01") == 5
         (self.folder / "hear.mjs").write_text(text)

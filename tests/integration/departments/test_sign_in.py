@@ -1,5 +1,5 @@
-"""Programs sign in to a real broker with tokens. A token is renewed on the open connection, and a program waits while
-the provider is away. The provider gives the answers that a test sets."""
+"""Clients sign in to a real broker with OAuth tokens. A token is renewed on the open connection, and a client waits
+while the provider is down. The provider returns the responses that a test sets."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ SECRET = "the-clients-secret"
 @pytest.fixture
 def provider(amqp_uri: str) -> Iterator[Provider]:
     """An OAuth provider for one client. The token that it gives is the password of an account at the broker, so the
-    program can sign in there with it."""
+    client can sign in there with it."""
     account = urlsplit(amqp_uri)
     with Provider(str(account.username), SECRET, str(account.password)).running() as provider:
         yield provider
@@ -55,7 +55,7 @@ class Management:
         }
 
     def close_reader(self, queue: str, reason: str) -> None:
-        """Close the connection of the program that reads `queue`."""
+        """Close the connection of the client that reads `queue`."""
         found = self._http.get("/api/connections").raise_for_status().json()
         name = next(
             connection["name"]

@@ -1,4 +1,4 @@
-"""A subscriber on a real broker handles each event once and in order, whatever fails meanwhile."""
+"""A subscriber on a real broker handles each event once and in order, whatever fails."""
 
 from __future__ import annotations
 
@@ -210,7 +210,7 @@ def test_stopping_in_the_handler_acknowledges_its_event(amqp_uri: str, queue: Qu
 
 @pytest.mark.parametrize("stands_by", [False, True])
 def test_what_a_subscriber_leaves_comes_in_order(amqp_uri: str, queue: Queue, stands_by: bool) -> None:
-    """The subscriber has fetched some of the events and leaves them unhandled. The next program may already be
+    """The subscriber has fetched some of the events and leaves them unhandled. The next subscriber may already be
     waiting."""
     queue.put(*(event(number) for number in range(100)))
     first, second = Subscriber(amqp_uri, queue.name, prefetch=20), Department()
@@ -292,8 +292,8 @@ def test_a_second_subscriber_stands_by_and_takes_over(amqp_uri: str, queue: Queu
 def test_of_two_programs_that_connect_at_the_same_moment_one_reads(
     amqp_uri: str, queue: Queue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """After a restart of the broker, two programs may connect at the same moment. Each event takes as long as ten
-    connections, so the other program has time to begin with the next one."""
+    """After a restart of the broker, two subscribers may connect at the same moment. Each event takes as long as ten
+    connections, so the other subscriber has time to begin with the next one."""
     begin, together, busy = BlockingChannel.basic_consume, threading.Barrier(2), threading.Lock()
     handled: list[str] = []
     overlaps: list[str] = []

@@ -35,7 +35,7 @@ TO = "on-call@hall.example"
 
 class Post:
     """The mails that a mail server has received from Alertmanager, and the alerts that it has posted to a webhook
-    (`told`) and to whoever watches the alerting itself (`heard`)."""
+    (`told`) and to the heartbeat monitor (`heard`)."""
 
     def __init__(self) -> None:
         self.mails: list[EmailMessage] = []
@@ -55,7 +55,7 @@ def post() -> Post:
 
 @pytest.fixture
 def alertmanager(post: Post, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
-    """Start Alertmanager, and yield its address."""
+    """Start Alertmanager, and yield its URL."""
     mail = Controller(post, hostname="127.0.0.1", port=free_port())
     with watching(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false") as address:
         yield address

@@ -1,4 +1,4 @@
-"""The scripts that copy a platform of Docker Compose and put it back, with a real PostgreSQL and real files.
+"""The backup and restore scripts for Docker Compose, with a real PostgreSQL and real files.
 
 There is no Docker here: `docker_cli.py` takes its place.
 """
@@ -127,8 +127,7 @@ def test_what_was_copied_is_there_again_and_no_number_is_given_twice(
 
 
 def test_people_may_hand_in_and_take_back_papers_meanwhile(composed, papers, tmp_path) -> None:
-    """`tar` behaves like a slow one here: while it reads, one paper is taken back, and one is replaced by a smaller
-    one."""
+    """`tar` behaves like a slow one here: while it reads, one file is removed, and one is replaced by a smaller one."""
     removed, replaced, kept = papers
     slow = tmp_path / "bin" / "tar"
     slow.write_text(

@@ -1,4 +1,4 @@
-"""The API answers about cases exactly as its description says, member by member.
+"""The API's responses about cases conform exactly to its OpenAPI document, member by member.
 
 Only the broker is left out: the gateway calls the entrypoints of `cases` directly, over a real database.
 """
@@ -38,8 +38,7 @@ BIRTH = {
 
 
 class Hall:
-    """The people and programs that call the API in these tests: a citizen, a clerk, officers and a hospital's
-    program."""
+    """The people and clients that call the API in these tests: a citizen, a clerk, officers and a hospital's client."""
 
     def __init__(self, database: Database) -> None:
         subject = str(uuid.uuid4())
@@ -221,7 +220,7 @@ def test_a_filing_names_the_consents_that_cannot_be_used_and_why(hall: Hall) -> 
 
 
 def refused(person: Person, path: str, **body: Any) -> dict[str, Any]:
-    """Take an action that is not possible. Return the problem in the answer, which must be a 409."""
+    """Take an action that is not possible. Return the problem in the response, which must be a 409."""
     response = person.send("POST", path, {"If-Match": "*", "Accept-Language": "en"}, json=body)
     assert response.status_code == 409, response.text
     return dict(response.json())

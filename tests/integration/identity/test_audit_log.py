@@ -1,5 +1,5 @@
-"""The access log has one entry for each access to a person's data. The database refuses to change the log, and if
-somebody changes it all the same, this is found."""
+"""The audit log (access log) has one entry for each access to a person's data. The database refuses to change the log,
+and the hash chain detects tampering."""
 
 import uuid
 from contextlib import contextmanager
@@ -58,8 +58,8 @@ def entries(driver, account):
 
 
 class Within:
-    """Takes the place of the database, but does everything within one transaction. That is undone, so no other test
-    sees the damaged log."""
+    """Takes the place of the database, but does everything within one transaction. That is rolled back, so no other
+    test sees the damaged log."""
 
     def __init__(self, session):
         self.session = session
@@ -72,7 +72,7 @@ class Within:
 
 @pytest.fixture
 def chain(driver, account):
-    """A transaction in which the access log has five more sealed entries. The triggers that protect the log are
+    """A transaction in which the access log has five more hash-chained entries. The triggers that protect the log are
     switched off, so that a test can damage it."""
     with driver.database.transaction() as session:
         for minute in range(5):
@@ -327,7 +327,7 @@ def test_nothing_is_sealed_behind_an_end_that_is_gone(chain, driver, account):
     assert store.count_unsealed(chain) == 1
 
 
-# How long entries are kept
+# Retention
 
 
 YEARS = 5

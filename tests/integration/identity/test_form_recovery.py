@@ -1,5 +1,5 @@
-"""A form that was sent after the session had ended is kept for an hour, sealed, and only for the person who has typed
-it."""
+"""A form that was sent after the session had ended is stored for an hour, encrypted, and only for the person who has
+typed it."""
 
 from __future__ import annotations
 

@@ -281,6 +281,6 @@ def test_requests_are_still_found_while_and_after_the_key_is_changed(family):
         [item, _] = do(family, queries.list_asked, family.parent)["asked"]
         do(family, commands.end, family.parent, item["id"])
     finally:
-        # other tests use this database with the key of before
+        # other tests use this database with the previous key
         reseal(family.database, Keys(COOKIE_KEY, new_key).vault)
     assert on_first_page(family, family.parent) == asked[:1]

@@ -207,7 +207,7 @@ def test_the_web_channels_session_exchanges_it_for_itself(people, accepted):
                 act_for(provider, secret, mandate)
 
 
-# What it tells
+# What a mandate reveals
 
 
 def test_naming_somebody_tells_nothing_of_whether_they_are_there(people):

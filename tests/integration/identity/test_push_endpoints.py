@@ -1,4 +1,4 @@
-"""Browsers that get notices: who can add one, and when it is removed."""
+"""Web Push endpoints: who can add one, and when it is removed."""
 
 from __future__ import annotations
 

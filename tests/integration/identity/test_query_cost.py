@@ -109,7 +109,7 @@ def test_upstreams_cost_no_statement(driver):
 
 
 def test_a_stranger_logs_somebody_in_who_is_signed_in_with_few_statements(signed_in):
-    """The test sends the five requests of a program that knows only the issuer's address."""
+    """The test sends the five requests of a client that knows only the issuer's URL."""
     client = "rp-test"
     assert signed_in.userinfo(signed_in.tokens(client)["access_token"]).status == 200
     made = {}

@@ -1,4 +1,5 @@
-"""Limits: attackers are locked out, the citizen's own browser is not, and a stranger learns nothing from a refusal."""
+"""Rate limits: attackers are locked out, the citizen's own browser is not, and a stranger learns nothing from a
+refusal."""
 
 from __future__ import annotations
 
@@ -50,7 +51,7 @@ def calling_from(address: str | None):
 
 @pytest.fixture(autouse=True)
 def address():
-    """Let each test call from another network, because limits count by address."""
+    """Let each test call from another network, because rate limits count by IP address."""
     with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
         yield request_context.address.get()
 
@@ -84,8 +85,8 @@ class Door:
         return True
 
     def exhaust(self, username: str, tries: int = SIGN_IN_ACCOUNT.burst) -> None:
-        """Enter wrong passwords for this user name until its tries are used up. Each comes from another network, so
-        that no address reaches its limit."""
+        """Enter wrong passwords for this user name until its attempts are used up. Each comes from another network, so
+        that no IP address reaches its limit."""
         for number in range(tries):
             with calling_from(f"198.51.100.{number}"):
                 assert not self.is_let(username, "wrong")
@@ -107,7 +108,7 @@ def take(driver: Any, *buckets: store.Bucket) -> frozenset[Rule]:
 
 
 def spend(driver: Any, rule: Rule, but: int = 0) -> None:
-    """Use up the tries that a rule allows to the present address. `but` says how many are left."""
+    """Use up the attempts that a rule allows to the current IP address. `but` says how many are left."""
     [bucket] = KEYS.of_address(rule)
     row = {"rule": rule.name, "key_hash": bucket.key_hash, "full_at": driver.now + rule.refill * (rule.burst - but)}
     with driver.database.transaction() as session:
@@ -146,7 +147,8 @@ def test_a_try_that_is_put_back_counts_no_more(driver):
 
 @pytest.mark.slow
 def test_a_person_signs_in_in_several_browsers_at_the_same_moment(driver, name):
-    """All of the browsers take tries from the same address and account, and give them back. None waits for ever."""
+    """All of the browsers take attempts from the same IP address and account, and give them back. None waits for
+    ever."""
 
     def sign_in():
         with calling_from("198.51.100.7"):
@@ -270,7 +272,7 @@ def test_a_stranger_cannot_tell_a_closed_account_from_a_wrong_password(door, nam
     with pytest.raises(SignInRefused) as closed:
         door.sign_in(username, PASSWORD if guessed == "the right password" else "wrong")
     assert closed.value.args == before.value.args
-    # the number of hashes decides how long an answer takes
+    # the number of hashes decides how long a response takes
     assert door.tx == tx == [password_hashing.is_password]
 
 
@@ -300,7 +302,7 @@ def test_a_subscriber_is_an_address_or_a_network_of_64_bits(address, one):
     assert subscriber(address) == one
 
 
-# Programs
+# OAuth clients
 
 
 def wrong_secret(driver: Any, client: str, endpoint: str = "token") -> Any:
@@ -360,7 +362,7 @@ def test_who_asks_public_things_is_not_limited(limited):
 
 @pytest.fixture
 def limited(driver: Any) -> Any:
-    """The driver, with the limits that a running service has. Without this fixture, it has none."""
+    """The driver, with the rate limits that a running service has. Without this fixture, it has none."""
     driver.limit_keys = KEYS
     return driver
 
@@ -376,8 +378,8 @@ def test_one_address_asks_for_so_many_codes(driver):
 
 
 def test_a_code_that_is_typed_in_gives_the_try_back_to_who_asked_for_it(driver):
-    """A whole school may share one address, so somebody who proves their own address must not use up tries for the next
-    person."""
+    """A whole school may share one IP address, so somebody who proves their own email address must not use up attempts
+    for the next person."""
     spend(driver, CODES_ADDRESS, but=1)
     for _ in range(3):
         challenge = issue(driver)

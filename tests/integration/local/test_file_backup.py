@@ -1,4 +1,4 @@
-"""The files that people have handed in are copied while they hand in new ones and take others back."""
+"""Backup of uploaded files while people upload and delete others."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from onehall.local.platform import Platform
 
 @pytest.fixture
 def papers(servers: Platform, tmp_path: Path) -> Iterator[list[Path]]:
-    """Four files that a department has handed in with its bulletins, in the order of their names."""
+    """Four files that a department has uploaded with its bulletins, in the order of their names."""
     ids = sorted(str(uuid4()) for _ in range(4))
     row = "INSERT INTO bulletin_files VALUES (%s, %s, 'a', 'b', now(), 'part', 7, 'image/png', 'c')"
     administration = (servers.ports["database"], servers.secret["database"], "notify")
@@ -39,7 +39,7 @@ def test_papers_may_come_and_go_while_they_are_copied(servers, papers, tmp_path,
         if not copied:
             for folder in papers:
                 if folder != source.parent:
-                    # one is taken back, and a smaller one takes the place of each other
+                    # one is deleted, and each other one is replaced by a smaller one
                     (folder / "part").rename(folder / "smaller")
             gone.append(next(folder for folder in papers if folder != source.parent))
             shutil.rmtree(gone[0])

@@ -1,4 +1,5 @@
-"""How many statements are needed for messages that come at nearly the same time. A code does not wait for them."""
+"""Batching: the number of SQL statements for messages that arrive together. A one-time code does not wait for the
+batch."""
 
 from __future__ import annotations
 
@@ -35,7 +36,7 @@ TEN = [f"r{number}" for number in range(10)]
 
 
 class SlowDirectory(Directory):
-    """Takes the place of `identity`, which has the addresses. It only answers after `is_awake` is set."""
+    """A fake of `identity`, which has the addresses. It blocks until `is_awake` is set."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -49,7 +50,7 @@ class SlowDirectory(Directory):
 
 
 class Post(Office):
-    """Sends mails in these tests. The sender looks for work when something urgent wakes it, and otherwise only once a
+    """Sends mails in these tests. The sender polls for work when something urgent wakes it, and otherwise only once a
     minute."""
 
     def __init__(self, database: Database, server: MailServer) -> None:

@@ -1,4 +1,5 @@
-"""Whoever has a working channel hears what they must act on, once, and nobody is told what is no longer true."""
+"""Channel fallback: whoever has a working channel is notified once of what they must act on, and no stale notification
+is sent."""
 
 from __future__ import annotations
 
@@ -115,7 +116,7 @@ def test_a_program_that_knows_only_channels_can_switch_mails_off_after_another_c
     assert town.heard(wang) == [(MAIL, HAPPENED)]
 
 
-# Addresses die
+# Dead addresses
 
 
 def test_a_dead_mail_address_is_followed_at_once_whatever_the_quiet_hours(town):
@@ -331,7 +332,7 @@ def test_a_reminder_counts_with_its_request_and_a_new_request_counts_alone(town)
     assert reports(town) == {number: "reached"}
 
 
-# What is no longer true
+# Stale notifications
 
 
 def test_a_refusal_is_not_printed_after_the_case_was_reopened_and_the_reopening_is_told(town):
@@ -415,7 +416,7 @@ def test_a_chat_that_works_again_after_a_month_brings_no_old_notices(town):
 
 
 def test_an_upgrade_sends_what_still_matters_and_nothing_old(town):
-    """The former release has told these people nothing, and has given up a digest."""
+    """The previous release has not notified these people, and a digest has failed."""
     untold, done, inbox_only, told, digest = (town.settle_in(name) for name in ("li", "wu", "he", "xu", "yu"))
     town.choose(untold, topics={"action": ["inbox", "sms"]})
     town.choose(done, topics={"action": ["inbox", "sms"]})

@@ -1,5 +1,5 @@
-"""Whatever dies, ends or changes: who has a working channel hears what they must act on, once and in time, and hears
-nothing that is no longer true."""
+"""Property test of channel fallback: whoever has a working channel is notified of what they must act on, once and in
+time, and gets nothing stale."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ DEMANDING = {event for event, *_ in STEPS if topic_of(event) == ACTION}
 class Life:
     """A person with one case, and what has reached them (`heard`): ids of events, each with its channel.
 
-    - `works_since`: since which hour each way has worked without a break.
+    - `works_since`: since which hour each channel has worked without a break.
     - `wants`: by how many channels the person wanted to hear the last event. 0 means only in the inbox.
     """
 

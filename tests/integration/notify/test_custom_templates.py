@@ -1,4 +1,4 @@
-"""Operators change the texts of messages. What they publish is sent, and nobody can put anything else into a text."""
+"""Custom message templates. What operators publish is sent, and template injection is impossible."""
 
 import threading
 import uuid
@@ -214,7 +214,7 @@ def test_two_operators_who_change_one_text_lose_nothing(desk):
             desk.do(commands.publish_text, EVENT, "", version, commands.SHIPPED)
     desk.do(commands.publish_text, EVENT, "", second, commands.SHIPPED)
     desk.do(commands.publish_text, EVENT, "", None, second)
-    # a program that does not name the version that it has seen works as before
+    # a client that does not name the version that it has seen works as before
     desk.do(commands.publish_text, EVENT, "", first)
     assert desk.save() > second
 

@@ -1,4 +1,4 @@
-"""What providers report about messages that they have accepted, in PostgreSQL."""
+"""Delivery receipts from providers, in PostgreSQL."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What happened to a message: asked with the service's queries and with `onehall delivery`, in PostgreSQL."""
+"""Delivery tracking, with the service's queries and with `onehall delivery`, in PostgreSQL."""
 
 import json
 import uuid

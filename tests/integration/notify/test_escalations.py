@@ -1,4 +1,4 @@
-"""An escalation is reported to everybody who has the role, once to each. If nobody has it, operators are told."""
+"""An escalation is reported to everybody who has the role, once to each. If nobody has it, operators are notified."""
 
 import asyncio
 import threading
@@ -36,7 +36,7 @@ MORNINGS = Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai")
 
 
 class Staff:
-    """Takes the place of `identity`, which says who has a role in a department. With `is_away`, it does not answer."""
+    """A fake of `identity`, which lists who has a role in a department. It can be set to be down."""
 
     def __init__(self):
         self.people = {}

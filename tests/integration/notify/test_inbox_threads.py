@@ -1,4 +1,4 @@
-"""The inbox as people read it: one thread for each matter, and a mark for what is new since they last looked."""
+"""Inbox threads: one for each case or conversation, with unread marks."""
 
 from __future__ import annotations
 

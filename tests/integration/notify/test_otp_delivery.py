@@ -1,4 +1,5 @@
-"""Codes, from the moment they are issued to a mail server and a provider of text messages, with PostgreSQL."""
+"""Delivery of one-time codes (OTP), from the moment they are issued to a mail server and a provider of text messages,
+with PostgreSQL."""
 
 from __future__ import annotations
 
@@ -38,7 +39,7 @@ NEWS_TEMPLATES = sms_provider.SETTINGS["ONEHALL_SMS_NEWS_TEMPLATES"]
 
 
 class Book:
-    """Takes the place of the API from which the sender gets the codes. With `is_down`, it does not answer."""
+    """A fake of the API from which the sender gets the codes. With `is_down`, it raises `ApiUnavailable`."""
 
     def __init__(self) -> None:
         self.codes: dict[str, Code | Taken] = {}
@@ -166,8 +167,7 @@ def test_a_taken_mail_address_is_told_so(post, mail, locale):
 
 
 class Answers:
-    """Takes the place of the client of the gateway's API. It has an answer for each address: the status and the
-    JSON."""
+    """A fake of the gateway's API client. It has a response for each path: the status and the JSON."""
 
     def __init__(self, **answers: Any) -> None:
         self.answers, self.asked = answers, []
@@ -191,7 +191,7 @@ def test_what_is_no_code_may_say_something_else():
     assert api.asked == list(zip(addresses, [["a", "b", "c", "d"], ["b", "c", "d"], ["c", "d"]], strict=True))
     CodeClient(cast(Any, api)).find({"a"})
     assert len(api.asked) == 4, "no code is missing, so there is no second request"
-    # a gateway of the former release does not know these addresses
+    # a gateway of the previous release does not have these endpoints
     api.answers |= {"taken": (404, {}), "announced": (404, {})}
     assert CodeClient(cast(Any, api)).find({"a", "b"}).keys() == {"a"}
 
@@ -395,8 +395,7 @@ def test_without_a_provider_a_code_by_sms_fails_and_says_why(post):
 
 
 class NoticeApi:
-    """Takes the place of the API from which the sender gets notices about the security of accounts. `way` is the kind
-    of address to which they are sent."""
+    """A fake of the API from which the sender gets security notices, for one channel."""
 
     def __init__(self, way: str) -> None:
         self.answer: dict[str, Any] = {}

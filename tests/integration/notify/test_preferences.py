@@ -1,4 +1,4 @@
-"""What people choose decides what they are told, and how, over PostgreSQL and a real mail server."""
+"""Notification preferences decide what is sent and by which channel, with PostgreSQL and a real mail server."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from tests.support.servers.processes import SLOW
 
 ZONE = "Asia/Shanghai"
 OLD = {"locale": "en", "channels": ["inbox", "mail"]}
-"""The choices that a program of the first release sends. That release knew no others."""
+"""The choices that a client of the first release sends. That release knew no others."""
 
 
 BASE_URL = "https://one-hall.public-services.of-a-city-with-a-long-name.example"
@@ -144,7 +144,7 @@ def test_a_program_of_the_first_release_changes_only_what_it_knows(hall: Hall, w
     )
     before = hall.chosen(wang)
     assert hall.choose(wang, locale="zh-Hant") == before | {"locale": "zh-Hant"}
-    # a program of the first release switches a whole channel off and on again
+    # a client of the first release switches a whole channel off and on again
     hall.choose(wang, channels=["inbox"])
     hall.tell(wang, "draft.expired")
     assert hall.told(wang) == [("draft.expired", "inbox")]

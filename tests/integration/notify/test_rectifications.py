@@ -1,5 +1,5 @@
 """Somebody who has rated gets the answer and a second question. If the work is overdue, everybody with the role is
-told."""
+notified."""
 
 import uuid
 from datetime import UTC, datetime

@@ -38,8 +38,8 @@ MISTYPED, RIGHT = "SMS_33", "SMS_3"
 
 
 class Phones(Directory):
-    """Takes the place of `identity`, which has the addresses. Everybody has a phone number. People whose name begins
-    with `no-mail` have no email address."""
+    """A fake of `identity`, which has the addresses. Everybody has a phone number. People whose name begins with
+    `no-mail` have no email address."""
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         return {

@@ -145,7 +145,7 @@ def test_a_mail_that_is_tried_again_keeps_its_id(post, server):
 
 
 def test_a_person_reads_of_a_case_in_order(post, server):
-    """The next mail about a case waits until the one before it is sent or given up. Mails about other cases, or to
+    """The next mail about a case waits until the one before it is sent or has failed. Mails about other cases, or to
     other people, do not wait."""
     server.answers = {"wang": "451 later"}
     for event in ("case.submitted", "case.accepted", "case.approved"):
@@ -209,7 +209,7 @@ def test_an_outage_of_the_mail_server_costs_no_attempt(post, server):
 
 
 def test_replicas_share_what_they_know_of_an_outage(post, server):
-    """After a rest, a single message tries the server again, and not one from each replica at every turn."""
+    """After a backoff, a single message tries the server again, and not one from each replica at every turn."""
     post.add(*(f"r{number}" for number in range(20)))
     server.stop()
     post.send_due()
@@ -239,8 +239,8 @@ def test_an_outage_of_the_directory_costs_no_attempt_and_pauses(post, server):
 
 
 def test_an_outage_of_the_directory_is_forgotten_when_it_is_over(post, server):
-    """If the outage were remembered, the next one would begin with the longest rest, and a code would have to wait for
-    it."""
+    """If the outage were remembered, the next one would begin with the longest backoff, and a code would have to wait
+    for it."""
     post.add("a")
     post.directory.is_down = True
     post.send_due()
@@ -308,7 +308,7 @@ def test_a_replica_whose_lease_ran_out_says_only_that_it_sent(post):
 
 
 class InterruptedDatabase:
-    """A database that does not answer at its second transaction. In the first one, the sender has claimed messages. In
+    """A database that is unavailable at its second transaction. In the first one, the sender has claimed messages. In
     the second one, it would save that they were sent."""
 
     def __init__(self, database: Database) -> None:
@@ -371,7 +371,7 @@ def test_pending_deliveries_are_measured(post):
 
 
 class Scripted:
-    """A provider that gives the answer that a test has set. It counts the messages that it gets."""
+    """A provider that raises the error that a test has set. It counts the messages that it gets."""
 
     most = 10
     a_minute = None
@@ -523,7 +523,7 @@ def test_news_that_is_given_up_goes_by_the_next_channel_once(post):
 
 
 class Particular(Scripted):
-    """A provider that says for some addresses that it is away. It accepts the messages to all others."""
+    """A provider that reports an outage for some addresses. It accepts the messages to all others."""
 
     def __init__(self, *refused: str) -> None:
         super().__init__("particular")

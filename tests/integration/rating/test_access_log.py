@@ -47,8 +47,8 @@ class Desk:
         return self.call(self.citizen, submission.write_message, message, found, None, None)["id"]
 
     def looks(self):
-        """Return the accesses to the citizen's data that the access log is told of. Each is a tuple: who has read it,
-        their role, what it was, and the number of the case or message."""
+        """Return the accesses to the citizen's data that are published to the access log. Each is a tuple: who has read
+        it, their role, what it was, and the number of the case or message."""
         with self.database.transaction() as session:
             found = text(
                 "SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :who ORDER BY id"

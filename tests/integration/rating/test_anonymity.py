@@ -1,6 +1,7 @@
 """Nobody can find the author of an anonymous rating after the night in which the rating is separated from its case.
 
-Each test is one way to search, with all rights in the database. The ratings are given one by one, as people do it.
+Each test is one deanonymization attempt, with all rights in the database. The ratings are given one by one, as people
+do it.
 """
 
 import re
@@ -48,7 +49,7 @@ class City:
         self.cases += serve(self.database, people, department=self.department, **served)
 
     def rate(self, case, sequence=CLOSED, score=4, actor=None, **more):
-        """Rate a case anonymously. Return the words in the rating, and the answer that its author gets."""
+        """Rate a case anonymously. Return the words in the rating, and the response that its author gets."""
         request_context.enter(None, None)
         words = f"words-{uuid.uuid4()}"
         return words, case.rate(sequence, score, actor, comment=words, is_anonymous=True, **more)
@@ -417,7 +418,7 @@ def test_only_its_author_learns_that_there_is_one(city, is_detached):
         return case.listed(actor, is_by_code=is_by_code)[CLOSED - 1]["is_rated"]
 
     assert (is_rated(case.citizen), is_rated(city.officer)) == (True, False)
-    # somebody who has the code could rate, so they are told that the code is used
+    # somebody who has the code could rate, so they learn that the code is used
     assert is_rated(ANONYMOUS, is_by_code=True)
     for is_anonymous in (True, False):
         with pytest.raises(CaseAlreadyRated):

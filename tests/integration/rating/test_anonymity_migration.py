@@ -1,7 +1,7 @@
-"""Anonymous ratings of the former version are as anonymous as today's, after the upgrade.
+"""Anonymous ratings of the previous version are as anonymous as today's, after the upgrade.
 
 The tests save ratings with the statements of that version, which left traces: each rating had a transaction of its own,
-with the rectification, a mark at the rated encounter, and the account that was told of the answer.
+with the rectification, a mark at the rated encounter, and the account that was notified of the answer.
 """
 
 import random
@@ -73,7 +73,8 @@ RATE = (
     )
     """,
 )
-"""The SQL statements with which the former version saved a bad anonymous rating, and the department's answer to it."""
+"""The SQL statements with which the previous version saved a bad anonymous rating, and the department's answer to
+it."""
 OF_ALL = ["encounters", "ratings", "schedule", "schedule"]
 """The tables in which everybody has a row whose case was closed, whether they have rated or not."""
 OTHERS = 3
@@ -111,7 +112,7 @@ def people(former):
 
 
 def test_the_upgrade_waits_for_what_the_former_version_has_begun(former, people):
-    """The former version locks `ratings` first and `encounters` last. The upgrade needs both tables."""
+    """The previous version locks `ratings` first and `encounters` last. The upgrade needs both tables."""
     with ThreadPoolExecutor(1) as beside:
         with former.transaction() as session:
             session.execute(text("UPDATE ratings SET counted = counted"))
@@ -175,7 +176,7 @@ def serve(former, place, **changes):
 
 
 def test_who_has_rated_waits_for_a_reminder_like_everybody(former, people):
-    """The former version has cancelled the reminders of people who have rated."""
+    """The previous version has cancelled the reminders of people who have rated."""
     migrate("rating")
     planned = "SELECT due_at, next_at, attempts, data, correlation_id FROM schedule WHERE name = :name"
     for name in ("rating-reminder", "rating-default"):
@@ -196,7 +197,7 @@ def test_who_has_rated_looks_counted_by_default_like_everybody(former, people):
     counted = dict(read(former, "SELECT number, by_default_at = invited_at FROM ratings"))
     assert all(counted[each["number"]] for each in people)
     assert list(counted.values()).count(True) == len(people) + 2
-    # the figures count the same number of people, and subtract those who have rated without naming an item
+    # the statistics count the same number of people, and subtract those who have rated without naming an item
     figures = dict(read(former, "SELECT item <> '', sum(by_default) FROM figures GROUP BY 1"))
     assert figures == {True: len(people), False: -len(people)}
 

@@ -45,7 +45,7 @@ def answer(case):
 
 
 def told(case):
-    """Return who is told about each step of the work on a bad rating."""
+    """Return who is notified of each step of the work on a bad rating."""
     with case.database.transaction() as session:
         found = text("SELECT body FROM outbox WHERE body LIKE :number ORDER BY id")
         bodies = session.execute(found, {"number": f"%{case.number}%"}).scalars().all()

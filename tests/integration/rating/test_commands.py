@@ -1,5 +1,5 @@
 """Ratings over a real PostgreSQL: each case has only one, even if requests race. Also invitations and public
-figures."""
+statistics."""
 
 import threading
 import uuid

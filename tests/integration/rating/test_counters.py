@@ -39,7 +39,8 @@ def department():
 
 @pytest.fixture
 def former_database(servers, monkeypatch, tmp_path):
-    """A database of `rating` from before the version that counts figures. `migrate("rating")` brings it up to date."""
+    """A database of `rating` from before the version that counts statistics. `migrate("rating")` brings it up to
+    date."""
     yield from stored_before("0007", servers, monkeypatch, tmp_path)
 
 

@@ -53,8 +53,8 @@ class City:
         scheduled_events.run_due(self.database, "rating", default_ratings.DEFAULT, count, case.now)
 
     def counted(self):
-        """Return the public figures of each region after the next night: how many cases count by default, how many have
-        a score of 3, and how many were closed."""
+        """Return the public statistics of each region after the next night: how many cases count by default, how many
+        have a score of 3, and how many were closed."""
         pass_night(self.database, self.latest + NIGHT, figures_smallest_count=1, **RULE)
         with self.database.transaction() as session:
             rows = session.execute(

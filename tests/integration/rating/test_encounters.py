@@ -48,7 +48,7 @@ def events(rating_database):
 @pytest.fixture
 def opinions(monkeypatch):
     """A list of the ratings that the service passes on to be counted and followed up. Each is a pair: the new rating,
-    and the former one if it was changed."""
+    and the previous one if it was changed."""
     told = []
 
     def follow(tx, opinion, before=None):

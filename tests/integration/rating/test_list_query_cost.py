@@ -1,4 +1,4 @@
-"""Lists of ratings, places and marks take as many queries for many rows as for one."""
+"""Lists of ratings, venues and marks take as many queries for many rows as for one."""
 
 import uuid
 from datetime import date

@@ -497,7 +497,7 @@ def test_an_officer_who_has_not_read_the_last_words_is_told(hall):
     hall.act(hall.officer, message, "claim")
     hall.act(hall.officer, message, "answer", "In the west.", revision=seen["history"][-1]["sequence"])
     hall.act(writer, message, "ask", "And when?")
-    # programs of released versions do not name an entry
+    # clients of released versions do not name an entry
     hall.act(hall.officer, message, "answer", "Always.")
 
 

@@ -1,5 +1,5 @@
-"""Public figures over a real PostgreSQL: what is hidden, what the first release counted, and which questions get no
-answer."""
+"""Public statistics over a real PostgreSQL: small-count suppression, the first release's format, and rejected
+queries."""
 
 import random
 import uuid
@@ -98,7 +98,7 @@ def test_figures_are_of_a_month_or_of_twelve(give, ask, print_edition):
 
 def test_shares_of_what_followed(rating_database, department, ask, give, print_edition):
     give(60, 1)
-    # visits to places without cases. Nobody knows how many visits there were
+    # visits to venues without cases. Nobody knows how many visits there were
     give(40, 5, item=None, place="desk")
     place = counters.Place(JUNE, department, "511602", "card")
     facts = {"opened": 60, "answered": 55, "unfounded": 20, "settled": 30, "in_time": 15}
@@ -151,8 +151,8 @@ def test_an_unknown_department_is_an_error_only_in_new_questions(give, ask):
 
 
 def totals(answer):
-    """Return all rows of figures in an answer. Somebody who compares them with those of another answer could find out
-    who has rated."""
+    """Return all rows of statistics in a response. Somebody who compares them with those of another response could find
+    out who has rated."""
     lists = ("months", "departments", "regions", "items", "halls", "windows", "channels")
     rows = [row for name in lists for row in answer["figures"][name]]
     return [answer["items"], answer["figures"]["total"], *rows]
@@ -160,7 +160,7 @@ def totals(answer):
 
 @pytest.mark.attack("what a few people have said is computed from public figures")
 def test_one_rating_changes_nothing_that_is_public(give, ask, print_edition):
-    """Even somebody who reads the figures just before and just after a rating learns nothing from the difference."""
+    """Even somebody who reads the statistics just before and just after a rating learns nothing from the difference."""
     give(10, 5)
     print_edition(smallest=5)
     before = totals(ask())

@@ -1,4 +1,4 @@
-"""The upgrade writes the tables of ratings anew. What was not anonymous stays as it was, however odd it is."""
+"""The upgrade rewrites the tables of ratings. What was not anonymous stays as it was, however odd it is."""
 
 import pytest
 from sqlalchemy import text
@@ -114,9 +114,9 @@ def test_what_is_not_anonymous_stays_as_it_was(former):
     assert all(before.values())
     migrate("rating")
     assert content(former, columns) == before
-    # the night also publishes new figures
+    # the night also publishes new statistics
     del columns["figures"], before["figures"]
-    # processes of the former version have saved a rating meanwhile, so everything is written once more
+    # processes of the previous version have saved a rating in the meantime, so everything is written once more
     with former.transaction() as session:
         session.execute(text("UPDATE anonymous_ratings SET is_detached = false"))
     pass_night(former, NOW + NIGHT)

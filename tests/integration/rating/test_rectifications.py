@@ -1,5 +1,5 @@
 """The rectification of a bad rating, over a real PostgreSQL: each step, who may take it, its time limits, and who is
-told."""
+notified."""
 
 import base64
 from datetime import UTC, datetime

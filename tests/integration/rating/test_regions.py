@@ -1,4 +1,4 @@
-"""Staff at a hall decide about everything of their region: ratings, rectifications, messages and places."""
+"""Staff at a hall decide about everything of their region: ratings, rectifications, messages and venues."""
 
 import uuid
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Matters of all kinds over a real PostgreSQL: their time limits, histories and worklists."""
+"""Tickets of all kinds over a real PostgreSQL: their deadlines, histories and worklists."""
 
 import uuid
 from dataclasses import replace
@@ -151,7 +151,7 @@ def test_the_history_says_which_department_acted_and_not_who(rating_database, be
 def test_the_worklist_has_what_is_due_first_at_the_top_page_by_page(rating_database, begin, act, officer):
     matters = [begin(days) for days in (5, 2, 9, 4)]
     begin(1, RECTIFICATION)
-    act(officer, matters[2], "answer")  # a matter without a time limit comes last
+    act(officer, matters[2], "answer")  # a ticket without a deadline comes last
 
     def pages(shown=None):
         cursor, found = None, []

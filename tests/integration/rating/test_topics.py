@@ -1,4 +1,4 @@
-"""What many people say in a month: who sees the groups, and who reads the texts behind them."""
+"""Monthly feedback topics: who sees the groups, and who reads the texts behind them."""
 
 from datetime import date
 

@@ -1,4 +1,4 @@
-"""What people say is grouped at night, without their names. If that fails, the groups of the night before stay."""
+"""Feedback is grouped into topics at night, without their names. If that fails, the groups of the night before stay."""
 
 from contextlib import contextmanager
 from datetime import date, datetime, timedelta
@@ -102,7 +102,7 @@ def test_without_masking_the_groups_of_the_night_before_stay(nights, monkeypatch
         with pytest.raises(ServiceUnavailable):
             nights.pass_night(now + timedelta(days=1))
         assert nights.heard() == before
-        # it is not tried again at once
+        # it is not retried at once
         nights.pass_night(now + timedelta(days=1, minutes=10))
     nights.pass_night(now + timedelta(days=1, minutes=40))
     assert (nights.heard()["as_of"], nights.heard()["groups"][0]["people"]) == ("2026-03-21", 6)

@@ -1,4 +1,5 @@
-"""Places without cases over a real PostgreSQL, and what the department and the auditor see of their ratings."""
+"""Venues (service points without cases) over a real PostgreSQL, and what the department and the auditor see of their
+ratings."""
 
 import uuid
 from datetime import timedelta
@@ -150,7 +151,7 @@ def test_a_burst_from_one_browser_or_window_is_marked(within, rating_database):
 
 @pytest.fixture
 def in_hall():
-    """Let all calls come from the one network address of a hall."""
+    """Let all calls come from the one IP address of a hall."""
     token = request_context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
     yield
     request_context.address.reset(token)
@@ -182,7 +183,7 @@ def test_what_a_program_sends_waits_for_the_auditor(rating_database, within, pla
         visit(within, place, f"try-{each}", score=1, comment="Bad!", is_new=is_new) for each in range(at_once + 20)
     ]
     assert [each["held"] for each in given] == [None] * at_once + [burst_detection.WAITING] * 20
-    # a visitor behind the same address is no program
+    # a visitor behind the same IP address is no bot
     assert not is_new or visit(within, place, "phone")["held"] is None
     pass_night(rating_database, MORNING + NIGHT)
     read = count_read(within, officer)

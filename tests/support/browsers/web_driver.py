@@ -63,7 +63,7 @@ class Driver:
 def driving(
     program: str, capabilities: Mapping[str, Any], environment: Mapping[str, str] | None = None
 ) -> Iterator[Driver]:
-    """Start the program that drives a browser, and the browser."""
+    """Start the WebDriver server, and the browser."""
     port = free_port()
     with subprocess.Popen(
         [program, f"--port={port}"], env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL

@@ -67,7 +67,7 @@ ENTRYPOINTS: dict[str, Any] = {
 
 
 class Scanner:
-    """A virus scanner that only finds the test virus of EICAR. With `is_away`, it does not answer."""
+    """A virus scanner that only finds the test virus of EICAR. It can be set to be down."""
 
     is_away = False
 

@@ -49,7 +49,7 @@ HOUR = timedelta(hours=1)
 
 @dataclass
 class Hall:
-    """The people and programs of these tests: a citizen, a hospital with a register and an agreement, and the process
+    """The people and clients of these tests: a citizen, a hospital with a register and an agreement, and the process
     that asks the register. `now` is the time for all of them."""
 
     database: object
@@ -142,7 +142,7 @@ class Hall:
 
 @contextmanager
 def serving(register):
-    """Yield the address at which these registers answer."""
+    """Yield the URL at which these registers are served."""
     server = make_server("127.0.0.1", 0, register)
     thread = threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True)
     thread.start()

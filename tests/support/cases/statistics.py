@@ -24,7 +24,7 @@ NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)
 
 class Office:
     """A department that no other test uses, with its cases and their events. Everything happens in one transaction,
-    which is undone after the test."""
+    which is rolled back after the test."""
 
     def __init__(self, session):
         self.session = session

@@ -25,7 +25,7 @@ TOLD = {
     "case.accepted",
     "case.correction-requested",
     "case.corrected",
-    # an upgrade counts open cases anew if the former release has counted them wrongly
+    # an upgrade recomputes the deadlines of open cases if the previous release got them wrong
     "case.limit-moved",
     "case.approved",
     "case.refused",
@@ -67,7 +67,7 @@ class Ledger:
         assert self.dead_letters() == 0
 
     def require_nothing_in_hand(self) -> None:
-        """Check that no program has taken messages from the platform's queues without acknowledging them. Wait a while
+        """Check that no consumer has taken messages from the platform's queues without acknowledging them. Wait a while
         for this."""
         wait_until("everything is acknowledged", lambda: self.unacknowledged() == 0)
 
@@ -137,7 +137,7 @@ class Ledger:
             connection.close()
 
     def waiting_in_queues(self) -> int:
-        """Return how many messages wait in all queues. Messages that a program has taken are not counted, although
+        """Return how many messages wait in all queues. Messages that a consumer has taken are not counted, although
         their effects may still be missing. Raise `ChannelClosedByBroker` if a queue does not exist."""
         with self._channel() as channel:
             return sum(
@@ -279,7 +279,7 @@ def events_of(type_: str, events: Iterable[dict[str, Any]]) -> list[dict[str, An
 
 
 def _message_of(event: Mapping[str, Any]) -> str:
-    """Return the id under which citizens are told of an event."""
+    """Return the id under which citizens are notified of an event."""
     if event["data"].get("joint_item", "-") == "-":
         return str(event["id"])
     return _message_of_joint_filing(event["data"]["joint"])

@@ -1,4 +1,4 @@
-"""Checks that the API's answers agree with its description."""
+"""Checks that the API's responses conform to its OpenAPI document."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def is_time(value: object) -> bool:
 
 
 class Description:
-    """The API's description (`document`), with which answers are compared. `answered` are the operations that have
-    given a successful answer so far."""
+    """The API's description (`document`), with which responses are compared. `answered` are the operations that have
+    given a successful response so far."""
 
     def __init__(self, document: dict[str, Any]) -> None:
         self._document = _closed(document)
@@ -36,7 +36,7 @@ class Description:
         return {(method.upper(), path): each for path, methods in paths for method, each in methods.items()}
 
     def giving_json(self, tags: set[str]) -> set[Operation]:
-        """Return the operations that have one of these tags and answer with JSON."""
+        """Return the operations that have one of these tags and return JSON."""
         return {
             operation
             for operation, each in self.operations.items()
@@ -45,8 +45,8 @@ class Description:
         }
 
     def require_described(self, response: httpx2.Response) -> None:
-        """Check an answer. Raise `AssertionError` for a status, a type of content or a member that the description does
-        not know."""
+        """Check a response. Raise `AssertionError` for a status, a type of content or a member that the description
+        does not know."""
         operation = self._operation_of(response.request)
         answers, status = self.operations[operation]["responses"], response.status_code
         described = answers.get(str(status)) or answers[f"{status // 100}XX"]
@@ -57,7 +57,7 @@ class Description:
             self.answered.add(operation)
 
     def _operation_of(self, request: httpx2.Request) -> Operation:
-        """Return the operation of the description that a request belongs to. If several fit its address, return the one
+        """Return the operation of the description that a request belongs to. If several fit its path, return the one
         with the fewest parameters. So `/cases/search` is not taken for `/cases/{number}`."""
         found = [
             (method, path)

@@ -36,7 +36,7 @@ ITEM = "residence-permit"
 
 @pytest.fixture
 def draft(people):
-    """Make a draft, and yield its address. It is deleted after the test."""
+    """Make a draft, and yield its path. It is deleted after the test."""
     citizen = people.sign_in("citizen")
     made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": {}}).raise_for_status().json()["id"]
     yield f"/drafts/{made}"

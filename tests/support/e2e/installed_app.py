@@ -57,8 +57,8 @@ def open_item(page: Page, username: str) -> None:
 
 
 def come_online(phone: Page, address: str | None = None) -> None:
-    """Let the phone have a network again, and load this address or the present page from the gateway. A busy browser
-    needs a moment to notice the network, and shows a kept page until then."""
+    """Let the phone have a network again, and load this URL or the present page from the gateway. A busy browser needs
+    a moment to notice the network, and shows a cached page until then."""
     phone.context.set_offline(False)
 
     def is_online() -> bool:

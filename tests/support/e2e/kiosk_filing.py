@@ -15,7 +15,7 @@ ITEM = "elderly-card"
 
 @pytest.fixture
 def draft(people):
-    """The address of a draft at the kiosk. All its questions are answered, and its documents are missing."""
+    """The path of a draft at the kiosk. All its questions are answered, and its documents are missing."""
     citizen = people.sign_in("citizen2")
     made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status()
     yield f"/kiosk/drafts/{made.json()['id']}"

@@ -18,8 +18,8 @@ from tests.support.servers.processes import SLOW, wait_until
 
 AS_PAGE = {"Accept": "text/html"}
 QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36"
-"""The name of a browser that does not look at a page before it presses a button. Like every program, it may press at
-once: `test_double_submit_guard.py` has browsers for which a page must be visible first."""
+"""The user agent of a browser that does not look at a page before it presses a button. Like every automated client, it
+may press at once: `test_double_submit_guard.py` has browsers for which a page must be visible first."""
 
 say = CATALOGUES["en"]
 
@@ -46,8 +46,8 @@ def visiting(
     name: str | None = QUICK,
 ) -> Iterator[Page]:
     """Open a page in a new browser with a wide window. Unless `news` is true, the page of a case says nothing when the
-    case changes, so that no message covers what a test presses. `name` is the name that the browser sends, or `None`
-    for its own."""
+    case changes, so that no message covers what a test presses. `name` is the browser's user agent, or `None` for its
+    own."""
     context = browser.new_context(
         base_url=base, viewport=WIDE, java_script_enabled=scripts, locale=language, user_agent=name
     )
@@ -70,8 +70,8 @@ def sign_in(page: Page, username: str = "citizen", password: str = PASSWORD) -> 
 
 
 def open_signed_in(page: Page, address: str, username: str = "citizen") -> None:
-    """Open an address that asks for a sign-in, and arrive as this person, with a new session. The browser does not show
-    the form, which takes longer than many a test: this is for tests that are not about signing in."""
+    """Open a URL that asks for a sign-in, and arrive as this person, with a new session. The browser does not show the
+    form, which takes longer than many a test: this is for tests that are not about signing in."""
     page.goto(_send_password(page, address, username))
 
 
@@ -82,7 +82,7 @@ def sign_in_unseen(page: Page, username: str = "citizen") -> None:
 
 
 def _send_password(page: Page, address: str, username: str) -> str:
-    """Send the form to which `address` leads, with the cookies of the browser. Return where the answer leads."""
+    """Submit the sign-in form to which the URL leads, with the cookies of the browser. Return the redirect's target."""
     form = page.request.get(address, headers=AS_PAGE)
     assert urlsplit(form.url).path == "/login", f"{address} asks for no sign-in"
     said = {"username": username, "password": PASSWORD}
@@ -104,8 +104,8 @@ def words_of(page: Page) -> Catalogue:
 
 def press(page: Page, key: str) -> None:
     button = page.get_by_role("button", name=words_of(page)(key), exact=True)
-    # the first page of an application changes its address when its script has made the draft. `follow` would take that
-    # for the next page
+    # the first page of an application changes its URL when its script has made the draft. `follow` would take that for
+    # the next page
     may_change_address = page.locator("[name=begun_offline]").count()
     with page.expect_event("load") if may_change_address else nullcontext():
         follow(button)

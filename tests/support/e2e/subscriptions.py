@@ -10,8 +10,8 @@ from departments import Subscriber
 
 
 class Heard:
-    """The events that a program has received. Each is a tuple: subject, type, and the id of the replay that has sent it
-    again, if any."""
+    """The events that a subscriber has received. Each is a tuple: subject, type, and the id of the replay that has sent
+    it again, if any."""
 
     def __init__(self) -> None:
         self.events: list[tuple[str, str, str | None]] = []

@@ -64,7 +64,7 @@ Night = dict[Series, Values]
 def ordinary() -> Night:
     """Return the metrics of an ordinary night, in which few people use the platform.
 
-    A service is restarted, and some people get no answer because of it. Mails wait for a provider that was away for
+    A service is restarted, and some people get no response because of it. Mails wait for a provider that was down for
     some minutes. Somebody mistypes a password.
     """
     night: Night = {series("rabbitmq", "up"): always(1)}
@@ -152,8 +152,8 @@ def without(night: Mapping[Series, Values], process: str, begin: int, end: int =
 
 
 def faults(rules: Path, folder: Path, night: Mapping[Series, Values], looks: Mapping[int, Collection[str]]) -> str:
-    """Check which alerts fire in some minutes of the night. `looks` has the expected ones for each minute. Return an
-    empty text if they are right, and otherwise what `promtool` says.
+    """Check which alerts fire in some minutes of the night. `expected_alerts` has the expected ones for each minute.
+    Return an empty text if they are right, and otherwise what `promtool` says.
 
     An alert is named with the process that it is about, if there is one: `ProcessMissing gateway`.
     """

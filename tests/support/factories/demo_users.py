@@ -89,8 +89,8 @@ class People:
         return number
 
     def file_until_answered(self, key: str | None = None) -> str:
-        """File a case as a program should: repeat the call with the same key until there is an answer. Return the
-        number of the case."""
+        """File a case as an API client should: retry with the same idempotency key until it succeeds. Return the number
+        of the case."""
         key = key or str(uuid.uuid4())
 
         def try_once() -> str | None:
@@ -130,7 +130,7 @@ class People:
 
 
 def department(platform: Platform, name: str) -> httpx2.Client:
-    """Return an API client for a department's own program."""
+    """Return an API client for a department's own system."""
     base = platform.environment["ONEHALL_BASE_URL"]
     credentials, grant = (f"dept-{name}", SECRET), {"grant_type": "client_credentials"}
     answer = httpx2.post(f"{base}/oauth/token", auth=credentials, data=grant).raise_for_status()

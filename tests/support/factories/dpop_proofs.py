@@ -1,4 +1,4 @@
-"""Makes what a client with a key of its own sends beside its access token: proofs that it has the key (RFC 9449)."""
+"""Makes DPoP proofs (RFC 9449), which a client sends with its access token to show that it has its key."""
 
 from __future__ import annotations
 

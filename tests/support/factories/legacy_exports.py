@@ -1,4 +1,4 @@
-"""Invents the cases of a department's former system, in the tables that many Chinese systems have."""
+"""Invents the cases of a department's legacy system, in the tables that many Chinese systems have."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ Rows = list[dict[str, str]]
 
 @dataclass
 class FormerSystem:
-    """A former system with its tables. `now` is when it was exported."""
+    """A legacy system with its tables. `now` is when it was exported."""
 
     now: datetime = NOW
     tables: dict[str, Rows] = field(default_factory=lambda: {name: [] for name in TABLES})

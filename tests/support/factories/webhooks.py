@@ -113,7 +113,7 @@ class Hook:
                 channel.basic_publish(self.queue.back, self.queue.name, body, properties, mandatory=True)
 
     def hurry(self) -> None:
-        """Let all further attempts of the webhook be due now. If its endpoint rests, end this."""
+        """Let all further attempts of the webhook be due now. End any backoff of its endpoint."""
         self._hooks.execute(
             "UPDATE webhook_deliveries SET next_attempt_at = now() WHERE subscription = %s AND next_attempt_at > now()",
             self.subscription,
@@ -134,8 +134,8 @@ class Hook:
         )
 
     def state(self) -> tuple[int, bool, bool]:
-        """Return how many calls of the webhook have failed in a row, whether its endpoint rests, and whether it is
-        disabled."""
+        """Return how many calls of the webhook have failed in a row, whether its endpoint is in backoff, and whether it
+        is disabled."""
         failures, rests, disabled = self._hooks.row(
             "SELECT failures, coalesce(rests_until > now(), false), disabled_at IS NOT NULL FROM webhooks"
             " WHERE subscription = %s",

@@ -1,4 +1,4 @@
-"""A stand-in for Alibaba Cloud's service for text messages, which runs on this machine. Its answers follow the
+"""A stand-in for Alibaba Cloud's service for text messages, which runs on this machine. Its responses follow the
 provider's documentation of `SendSms`, of the errors and of the signature, and its reports follow that of
 `SmsReport`."""
 

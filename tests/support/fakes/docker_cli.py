@@ -1,7 +1,7 @@
-"""Takes the place of the command `docker` for scripts that run something in containers. It runs the same commands on
-this machine.
+"""A fake of the command `docker` for scripts that run something in containers. It runs the same commands on this
+machine.
 
-Files that are at fixed places in a container are in the folder `STAND_IN` instead.
+Files that are at fixed paths in a container are in the folder `STAND_IN` instead.
 """
 
 import os

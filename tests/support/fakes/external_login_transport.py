@@ -1,4 +1,4 @@
-"""Lets a client in a test ask the logins of a local platform without a network."""
+"""An in-process HTTP transport to the fake external logins of a local platform."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A server on this machine that gets and answers JSON. Tests use it in place of providers on the internet."""
+"""A local JSON server that stands in for providers on the internet."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ class _Server(ThreadingHTTPServer):
 
 
 class JsonServer:
-    """A server whose answers come from the function `answer`. This function gets the path with its query, and the body
-    of the request: JSON, the fields of a form, or `None`. It returns the status, the content (JSON or bytes), and
+    """A server whose responses come from the function `answer`. This function gets the path with its query, and the
+    body of the request: JSON, the fields of a form, or `None`. It returns the status, the content (JSON or bytes), and
     perhaps headers."""
 
     def __init__(self, answer: Answer) -> None:
@@ -49,7 +49,7 @@ def _handler_of(answer: Answer) -> type[BaseHTTPRequestHandler]:
             self.send_response(status)
             for name, value in {"Content-Length": str(len(sent)), **(more[0] if more else {})}.items():
                 self.send_header(name, value)
-            # some tests kill the client, or let it give up
+            # some tests kill the client, or let it time out
             with suppress(ConnectionError):
                 self.end_headers()
                 self.wfile.write(sent)

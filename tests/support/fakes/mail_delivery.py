@@ -1,5 +1,5 @@
-"""Things for tests of sending messages: a mail server that answers by the recipient's name, an API that returns
-addresses, and the senders themselves."""
+"""Fakes and a harness for delivery tests: an SMTP server with a scripted reply for each recipient, a contacts API, and
+the senders themselves."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def text_of(mail: EmailMessage) -> str:
 
 
 def choose_sms(session: Session, subject: str) -> None:
-    """Choose for this person that news about the progress of their cases only comes by text message."""
+    """Choose for this person that notifications about the progress of their cases only comes by text message."""
     choices.store.offer(session, ("mail", "sms"))
     choices.save(session, subject, {"locale": "en", "channels": ["mail"], "topics": {"progress": ["sms"]}}, "UTC")
 
@@ -106,8 +106,8 @@ MOST = 100
 
 
 class Directory:
-    """Takes the place of the gateway's API, from which a sender gets people's addresses. Everybody has an email address
-    at example.org, except `nobody` and `gone`."""
+    """A fake of the gateway's API, from which a sender gets people's addresses. Everybody has an email address at
+    example.org, except `nobody` and `gone`."""
 
     def __init__(self) -> None:
         self.questions: list[set[str]] = []
@@ -184,8 +184,8 @@ class Office:
             sender._taken_back -= 60 * minutes
 
     def end_leases(self) -> None:
-        """Let other processes take the messages that some have already claimed. This happens if a process that has
-        claimed messages is dead."""
+        """Expire the leases, so that other processes can take the messages that some have already claimed. This happens
+        if a process that has claimed messages is dead."""
         self.run("UPDATE deliveries SET locked_until = now() - interval '1 second' WHERE locked_until IS NOT NULL")
         with self.database.transaction() as session:
             deliveries.take_back(session, {row.channel for row in self.rows().values()}, 60)

@@ -1,5 +1,5 @@
 """An OAuth provider as RFC 6749 describes it, with a discovery document and a token endpoint. It is for tests of how a
-program deals with a provider's answers."""
+client handles a provider's responses."""
 
 from __future__ import annotations
 

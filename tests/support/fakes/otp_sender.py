@@ -16,8 +16,7 @@ from tests.support.fakes.mail_delivery import Office
 
 
 class Book:
-    """Takes the place of the API from which the sender gets the codes. `codes` has them by the ids of their
-    challenges."""
+    """A fake of the API from which the sender gets the codes. `codes` has them by the ids of their challenges."""
 
     def __init__(self) -> None:
         self.codes: dict[str, Code] = {}

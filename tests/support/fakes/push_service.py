@@ -1,8 +1,8 @@
-"""A push service on this machine, and browsers that decrypt the notices which it has accepted for them.
+"""A Web Push service on this machine, and browsers that decrypt the notices which it has accepted for them.
 
-It answers as the RFCs say: 201 for a notice that it keeps (8030, section 5), 400 without `TTL`, 401 and 403 for a token
-that is missing or wrong (8292, section 4.2), and 413 for more than 4,096 bytes. A test can set another answer for a
-browser. The decryption follows RFC 8291 and RFC 8188, and shares no code with the library that encrypts.
+It responds as the RFCs specify: 201 for a notice that it keeps (8030, section 5), 400 without `TTL`, 401 and 403 for a
+token that is missing or wrong (8292, section 4.2), and 413 for more than 4,096 bytes. A test can set another response
+for a browser. The decryption follows RFC 8291 and RFC 8188, and shares no code with the library that encrypts.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ def decoded(text: str) -> bytes:
 
 
 class Browser:
-    """A browser that gets notices. `url` is its own address at the push service."""
+    """A browser that gets notices. `url` is its own endpoint at the push service."""
 
     def __init__(self, url: str, key: ec.EllipticCurvePrivateKey, auth: bytes) -> None:
         self.url = url
@@ -91,7 +91,7 @@ def new_browser(url: str) -> Browser:
 
 
 class PushService:
-    """The push service. `answers` has its answers for the notices to some browsers, by their names. It accepts the
+    """The push service. `answers` has its responses for the notices to some browsers, by their names. It accepts the
     notices for all others."""
 
     def __init__(self, ca: trustme.CA, public_key: str) -> None:

@@ -52,7 +52,7 @@ _DECIDED = "SELECT count(DISTINCT number) FROM case_history WHERE number = ANY(%
 
 
 class CaseSystem:
-    """Its program can be killed and started again. Its database stays."""
+    """Its process can be killed and started again. Its database stays."""
 
     def __init__(self, platform: Platform, folder: Path) -> None:
         self._cases = platform.environment["ONEHALL_CASES_DATABASE_URL"]

@@ -39,7 +39,7 @@ class Staffer:
 
 @dataclass
 class OpenIdOffice(Office):
-    """`claims` has everybody whom the provider knows, and `errors` what it answers for a person or at a path instead.
+    """`claims` has everybody whom the provider knows, and `errors` what it returns for a person or at a path instead.
     `tokens` are the refresh tokens and codes that it accepts, and `refreshed` lists whose were used."""
 
     url: str = ""

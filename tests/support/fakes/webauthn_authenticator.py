@@ -47,7 +47,7 @@ class Authenticator:
 
     def get(self, options: str, **forged: Any) -> str:
         """Sign in as `navigator.credentials.get` does. Options and result are JSON. `forged` has wrong values that the
-        answer gets instead of the right ones, such as `origin`, `rp_id`, `flags` or `count`."""
+        response gets instead of the right ones, such as `origin`, `rp_id`, `flags` or `count`."""
         said = json.loads(options)
         self.count += 1
         data = self._data(forged)

@@ -36,8 +36,8 @@ class Answer:
 
 
 class Endpoint:
-    """A server that records the requests that it receives, in their order. The function `answer` returns its answer to
-    each. Each request has a thread of its own, so a slow answer does not delay others."""
+    """A server that records the requests that it receives, in their order. The function `answer` returns its response
+    to each. Each request has a thread of its own, so a slow response does not delay others."""
 
     def __init__(self, ca: trustme.CA | None, host: str = HOST) -> None:
         self.received: list[Received] = []
@@ -60,7 +60,7 @@ class Endpoint:
                 self._answer(endpoint.answer(received))
 
             def do_GET(self) -> None:
-                """Record a GET. Our programs only send posts, so this means that they have followed a redirect."""
+                """Record a GET. Our senders only send posts, so this means that they have followed a redirect."""
                 endpoint.received.append(Received(self.path, {"webhook-id": "GET"}, b""))
                 self._answer(Answer())
 
@@ -72,7 +72,7 @@ class Endpoint:
                     self.end_headers()
                     self.wfile.write(answer.body)
                 except OSError:
-                    self.close_connection = True  # the client did not wait for the end of the answer
+                    self.close_connection = True  # the client did not wait for the whole response
 
             def log_message(self, *_: Any) -> None:
                 """Stay silent."""

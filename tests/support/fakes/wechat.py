@@ -1,4 +1,4 @@
-"""A WeChat official account that answers as WeChat's documents say, with messages, drafts, articles, and their
+"""A fake WeChat official account that follows WeChat's documentation, with messages, drafts, articles, and their
 limits."""
 
 from __future__ import annotations
@@ -15,12 +15,11 @@ JPEG = b"\xff\xd8\xff"
 
 
 class Account:
-    """Takes the place of WeChat, with a service account that has one follower.
+    """A fake of WeChat, with a service account that has one follower.
 
-    `answer` is the code of every refusal, and `refuses` has one for some paths. `loses` has paths whose answer never
-    arrives, although everything was done. `garbles` has paths whose answer cannot be understood. `review` is the result
-    for an article that is to be published. The first `polls` questions about the article get the answer that it is
-    still being reviewed.
+    `answer` is the code of every refusal, and `refuses` has one for some paths. `loses` has paths whose response never
+    arrives, although everything was done. `garbles` has paths whose response is malformed. `review` is the result for
+    an article that is to be published. The first `polls` status requests report that it is still being reviewed.
     """
 
     def __init__(self) -> None:

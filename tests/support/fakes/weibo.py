@@ -1,4 +1,4 @@
-"""Weibo's API for sharing links, which answers as its documents say."""
+"""A fake of Weibo's API for sharing links, which follows its documentation."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from urllib.parse import parse_qs
 
 
 class Weibo:
-    """Takes the place of Weibo's API for posts. `domain` is the one that the app has registered. `answer` is the code
-    of every refusal. With `loses`, a post is saved, but its answer never arrives."""
+    """A fake of Weibo's API for posts. `domain` is the one that the app has registered. `answer` is the code of every
+    refusal. With `loses`, a post is saved, but its response never arrives."""
 
     def __init__(self, domain: str) -> None:
         self.domain = domain

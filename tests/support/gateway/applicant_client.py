@@ -26,8 +26,8 @@ DRAFT: dict[str, Any] = {
 
 
 class KeptDraft:
-    """A draft of an application, with the answers that the pages have saved and the faults in them. `answers` are for a
-    fake RPC object."""
+    """A draft of an application, with the answers that the pages have saved and the validation errors in them.
+    `answers` are for a fake RPC object."""
 
     def __init__(self, item: dict[str, Any] = ITEM, form: dict[str, Any] | None = None, **more: Any) -> None:
         self.item = item

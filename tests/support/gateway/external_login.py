@@ -17,7 +17,7 @@ SESSION = {"session": "secret", "max_age": 10, "subject": "s"}
 
 
 class Process:
-    """Takes the place of the process that asks upstreams. It records what it is asked."""
+    """A fake of the process that calls upstreams. It records its calls."""
 
     def __init__(self, **answers: Any) -> None:
         self.answers = {"leave": {"address": "https://login.example/auth", "state": STATE}} | answers

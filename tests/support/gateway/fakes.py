@@ -1,4 +1,4 @@
-"""What the gateway's tests use: an RPC object with fixed answers, settings, and a signer of access tokens."""
+"""What the gateway's tests use: an RPC object with canned responses, settings, and a signer of access tokens."""
 
 from __future__ import annotations
 
@@ -163,7 +163,7 @@ UNRATED = CLOSING | {
 RATING = {"score": 4, "comment": "好", "reasons": ["quick"], "about": "service", "window": None, "is_anonymous": False}
 RATED = UNRATED | {"is_rated": True, "rating": RATING}
 SHOWN = {"number": "OH-1", "item_name": NAME, "applicant": "sub-1", "encounters": [CLOSING]}
-"""The answer of `cases` about a closed case. The applicant can rate how the case was closed."""
+"""The response of `cases` about a closed case. The applicant can rate how the case was closed."""
 
 
 def listed(*encounters: dict[str, Any]) -> dict[str, Any]:
@@ -184,9 +184,9 @@ def parameters_of(name: str) -> inspect.Signature:
 
 
 class FakeRpc(Calls):
-    """Takes the place of the client for the internal services, and records every call. `answers` maps each
-    `service.method` to a value, an error to raise, or a function that returns the answer. A call that the service's
-    own method would refuse is a `TypeError`."""
+    """A fake of the client for the internal services, and records every call. `answers` maps each `service.method` to a
+    value, an error to raise, or a function that returns the response. A call that the service's own method would refuse
+    is a `TypeError`."""
 
     def __init__(self, answers: dict[str, Any] | None = None) -> None:
         super().__init__(lambda call: self.send(call))
@@ -207,7 +207,7 @@ class FakeRpc(Calls):
         return answer(*args) if callable(answer) else answer
 
     def _start(self, *_: Any) -> dict[str, Any]:
-        """Return the answer to `cases.get_start` if a test gives no other: the person can apply at once."""
+        """Return the response to `cases.get_start` if a test gives no other: the person can apply at once."""
         item = self.answers["cases.get_item"]
         if isinstance(item, Exception):
             raise item
@@ -231,7 +231,7 @@ def answer_jwks(*_: Any) -> dict[str, Any]:
 ID_NUMBER = "11010519491231002X"
 NO_CASES: dict[str, Any] = {"items": [], "has_more": False}
 ACCOUNT = {"name": "张三", "is_name_confirmed": True, "documents": [["id_number", ID_NUMBER]]}
-"""The answer of `identity.get_known_facts` about a person."""
+"""The response of `identity.get_known_facts` about a person."""
 DEFAULTS: dict[str, Any] = {
     "identity.list_mandates": {"received": [], "given": []},
     "cases.get_guide": {"life_events": [], "themes": [], "popular": [], "total": 0},
@@ -251,7 +251,7 @@ DEFAULTS: dict[str, Any] = {
     "rating.list_written": {"items": [], "next": None},
     "notify.get_unread": 0,
 }
-"""The services' answers to calls that pages make in addition to those that a test is about. The keys are the names of
+"""The services' responses to calls that pages make in addition to those that a test is about. The keys are the names of
 the methods."""
 
 
@@ -280,8 +280,8 @@ def _read_settings(_: tuple[tuple[str, str], ...], **changes: Any) -> GatewaySet
 
 
 def addresses_for_people(app: FastAPI, *methods: str) -> list[tuple[str, str]]:
-    """Return all routes of the application except those of the API. Each route is a method and an address with the
-    names of its parameters."""
+    """Return all routes of the application except those of the API. Each route is a method and a path with the names of
+    its parameters."""
     return [
         (method, route.path)
         for route in app.state.addresses.routes
@@ -325,8 +325,8 @@ def make_door(rpc: FakeRpc, **settings: Any) -> Door:
 
 
 async def resolve(host: str, _: int) -> list[str]:
-    """Look up a host in the place of a name server. `nowhere.example` does not exist, `inside.example` has a private
-    address, and every other host has a public one."""
+    """A fake DNS resolver. `nowhere.example` does not exist, `inside.example` has a private address, and every other
+    host has a public one."""
     if host == "nowhere.example":
         raise HostNotFound(host)
     return ["10.0.0.1"] if host == "inside.example" else ["192.0.1.1"]
@@ -356,7 +356,7 @@ def bearer(**claims: Any) -> dict[str, str]:
 
 
 def web_session(**claims: Any) -> dict[str, Any]:
-    """Return the answer of `identity` about a session of the web channel. `claims` are for the access token of the
+    """Return the response of `identity` about a session of the web channel. `claims` are for the access token of the
     session."""
     return {
         "client": "web",

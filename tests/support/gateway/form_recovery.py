@@ -19,8 +19,7 @@ STAFFS_FILE = FILE | {"actions": ["accept", "refuse"], "assigned": {}}
 
 
 class Identity(FakeRpc):
-    """Takes the place of `identity`, and keeps unsent forms in the same way. The value of a cookie says who is signed
-    in."""
+    """A fake of `identity` that stores unsent forms in the same way. The value of a cookie says who is signed in."""
 
     def __init__(self, answers: dict[str, Any] | None = None) -> None:
         self.kept: dict[str, tuple[list[str | None], dict[str, Any]]] = {}
@@ -96,7 +95,7 @@ class Browser:
 
 
 def filled_form(page: httpx2.Response, sent_to: str, **typed: str) -> dict[str, str]:
-    """Return what a browser sends for the form whose address is `sent_to`: its hidden fields, and what the person
+    """Return what a browser sends for the form whose action is `sent_to`: its hidden fields, and what the person
     types."""
     form = page.text.partition(f'action="{sent_to}"')[2].partition("</form>")[0]
     return dict(re.findall(r'type="hidden" name="([^"]*)" value="([^"]*)"', form)) | typed

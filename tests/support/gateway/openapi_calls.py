@@ -26,7 +26,7 @@ def api_document() -> dict[str, Any]:
 
 
 class Calls(FakeRpc):
-    """Answers the gateway's calls. For `cases` it uses the service's own code, and for all other services the answers
+    """Handles the gateway's calls. For `cases` it uses the service's own code, and for all other services the responses
     that the test has set."""
 
     def __init__(self, database: Database, **answers: Any) -> None:
@@ -49,7 +49,7 @@ class Calls(FakeRpc):
 
 
 class Person:
-    """A caller of the API with an access token. Every answer that they get is compared with the API's description."""
+    """A caller of the API with an access token. Every response that they get is compared with the API's description."""
 
     def __init__(self, door: Door, description: Description, **claims: Any) -> None:
         self._door = door

@@ -26,8 +26,8 @@ KEY = ECKey.generate_key("P-256", {"kid": "one"})
 
 
 class Login:
-    """An external login on this machine, an OpenID provider. `answers` are what it says at a path in place of the right
-    answer, and `hangs` lets every token wait."""
+    """An external login on this machine, an OpenID provider. `answers` are responses that override the right one at a
+    path, and `hangs` lets every token wait."""
 
     def __init__(self) -> None:
         self.claims: dict[str, Any] = {}
@@ -54,7 +54,7 @@ class Login:
 
 
 class Process:
-    """The process that answers the gateway's questions, in a thread of the test."""
+    """The process that handles the gateway's RPC requests, in a thread of the test."""
 
     def __init__(self, driver: Any) -> None:
         self.driver = driver

@@ -1,5 +1,5 @@
-"""Runs the gateway and `identity` in one process, at an address with a host name. They use the database of the test
-servers, and no broker.
+"""Runs the gateway and `identity` in one process, at a URL with a host name. They use the database of the test servers,
+and no broker.
 
 So tests that need a host name in a browser do not have to start a whole platform. Passkeys, for example, do not work
 without a host name.
@@ -33,8 +33,8 @@ SHARED = "shared-by-the-door-and-the-services"
 
 
 class IdentityAlone(Calls):
-    """Takes the place of the gateway's `Rpc`. Calls of `identity` are answered in this process, in a thread. There are
-    no other services."""
+    """A fake of the gateway's `Rpc`. Calls of `identity` are handled in this process, in a thread. There are no other
+    services."""
 
     def __init__(self, database: Database, settings: IdentitySettings) -> None:
         super().__init__(self.answer)
@@ -59,8 +59,8 @@ class IdentityAlone(Calls):
 
 @contextmanager
 def open_door(database: Database, environment: str = "local") -> Iterator[str]:
-    """Run the gateway until the block ends, and yield its address. During this time, sign-ins of the client `web` may
-    lead back to this address. `environment` is the setting `ONEHALL_ENVIRONMENT` for `identity`."""
+    """Run the gateway until the block ends, and yield its URL. During this time, sign-ins of the client `web` may
+    redirect to this URL. `environment` is the setting `ONEHALL_ENVIRONMENT` for `identity`."""
     with socket.create_server(("127.0.0.1", 0)) as listener:
         base = f"http://localhost:{listener.getsockname()[1]}"
         own = {"environment": environment, "base_url": base, "AMQP_URI": "amqp://nobody@127.0.0.1:1//"}

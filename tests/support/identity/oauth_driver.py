@@ -298,7 +298,7 @@ class Driver:
         return self.as_client(client, "token", **{name: value for name, value in form.items() if value is not None})
 
     def end_session(self, decision: str | None = None, **parameters: str) -> dict[str, Any]:
-        """Send the request with which a client signs out the person in this browser. Return the answer."""
+        """Send the request with which a client signs out the person in this browser. Return the response."""
         with self.database.transaction() as transaction:
             provider = self.provider(transaction)
             return end_session.answer_end_session(provider, urlencode(parameters), self.session, decision)
@@ -312,7 +312,7 @@ def mail_of(account: Account) -> str:
 
 
 def login_page(client: str) -> dict[str, str]:
-    """Return the answer that leads to the sign-in page. It names the redirect address of the client, which was checked,
+    """Return the response that leads to the sign-in page. It names the redirect URI of the client, which was checked,
     because the sign-in leads back there."""
     return {"page": "login", "redirect_uri": REDIRECTS[client]}
 

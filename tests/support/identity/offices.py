@@ -36,7 +36,7 @@ RULES = Rules((("2", OFFICER), ("1", Post(("clerk",), None, "civic-centre"))))
 
 @dataclass
 class Office(Upstream):
-    """An office, and its people who sign in here. With `fault` its list is an answer of this kind."""
+    """An office, and its people who sign in here. If `fault` is set, requests for its list get that response."""
 
     server: wecom.Wecom = field(default_factory=lambda: wecom.Wecom({}))
     fault: Answered | None = None
@@ -97,7 +97,7 @@ class Office(Upstream):
 @pytest.fixture
 def office(driver: Driver) -> Iterator[Office]:
     found = Office(driver, f"office-{secrets.token_hex(4)}")
-    # an empty list would be a fault
+    # an empty list would count as an error
     found.server.people["director"] = Colleague("何丽", (9,))
 
     class Login:

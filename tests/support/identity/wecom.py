@@ -24,7 +24,7 @@ SIGN_IN = SignIn("5" * 64, "https://hall.example/login/from/wecom", "a" * 64, "b
 
 
 class Office:
-    """企业微信 with a few people, and this platform as its application. `answers` replaces answers by path."""
+    """企业微信 with a few people, and this platform as its application. `answers` overrides responses by path."""
 
     def __init__(self, people: dict[str, Colleague] | None = None, **options: Any) -> None:
         known = {"wang": Colleague("王芳", (1, 3)), "li": Colleague("李建国", (2,))} if people is None else people
@@ -47,7 +47,7 @@ class Office:
         return Answered(200, self.answers[path]) if path in self.answers else self.server.answer(asked)
 
     def come_back(self, chosen: str) -> dict[str, str]:
-        """Choose somebody on the sign-in page, and return what the browser brings back."""
+        """Choose somebody on the sign-in page, and return the query parameters of the redirect to the callback."""
         address = urlsplit(asyncio.run(self.upstream.address_for(SIGN_IN)))
         query = dict(parse_qsl(address.query)) | {"as": chosen}
         back = urlsplit(self.server.answer(Asked("GET", address.path, query, {})).headers["Location"])

@@ -23,8 +23,8 @@ WANG = {"employeeCode": "GE_1", "lastName": "王芳", "tenantUserId": "7$1"}
 
 
 class Platform:
-    """浙政钉 with people in organisations. It checks every signature. `answers` replaces the `content` of an answer by
-    the last word of the path."""
+    """浙政钉 with people in organisations. It checks every signature. `answers` replaces the `content` of a response by
+    the last segment of the path."""
 
     def __init__(self, secret: str = SECRET) -> None:
         self.organizations: dict[str, list[str]] = {"GO_1": ["GE_1", "GE_2"], "GO_2": ["GE_1"], "GO_3": ["GE_9"]}

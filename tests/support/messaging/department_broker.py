@@ -1,4 +1,4 @@
-"""A department's side of the broker, for tests of its programs. There is a queue, a connection that can be cut, a
+"""A department's side of the broker, for tests of its subscribers. There is a queue, a connection that can be cut, a
 handler, and the command that reads the queue."""
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ class Queue:
         return int(self._channel.queue_declare(self.name, passive=True).method.message_count)
 
     def readers(self) -> int:
-        """Return how many programs read the queue. Only one can read it at a time, so others that wait are not
+        """Return how many consumers the queue has. Only one is active at a time, and those that wait are not
         counted."""
         return int(self._channel.queue_declare(self.name, passive=True).method.consumer_count)
 
@@ -108,8 +108,8 @@ class Proxy:
                 line.shutdown(socket.SHUT_RDWR)
 
     def cancel(self, consumer: bytes) -> None:
-        """Tell the subscriber that the broker has ended this consumer. Call this only while nothing else is being sent
-        to the subscriber."""
+        """Notify the subscriber that the broker has cancelled this consumer. Call this only while nothing else is being
+        sent to the subscriber."""
         method = CANCEL + bytes([len(consumer)]) + consumer + b"\x01"
         self._lines[-2].sendall(b"\x01\x00\x01" + len(method).to_bytes(4) + method + b"\xce")
 

@@ -23,7 +23,7 @@ from services.rating.service import RatingService  # noqa: E402
 
 attempts = set()
 
-# read the queue of calls again at every turn, and not only after a silence, to show that no call is lost by it
+# read the RPC queue again at every turn, and not only after a silence, to show that no request is lost by it
 chassis.runtime.rpc._SILENCE_SECONDS = 0.0
 chassis.runtime.consumer._WAIT_SECONDS = 0.2
 # decoding a large message as punycode would block the service for minutes. A test sees an exit without a stopwatch

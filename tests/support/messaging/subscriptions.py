@@ -142,7 +142,7 @@ class Subscription:
                     self.received.append(Envelope.from_json(body))
                     self.headers.append(properties.headers or {})
         except ConnectionClosedByBroker:
-            # RabbitMQ does so with who reads a queue that is just made again. Programs then connect again, too
+            # RabbitMQ closes the connection of a consumer whose queue is being recreated. Real clients reconnect, too
             self.connection = pika.BlockingConnection(self._amqp)
         return [envelope.id for envelope in self.received]
 
@@ -188,8 +188,8 @@ class Subscription:
 def messages(connection: pika.BlockingConnection, queue: str) -> Iterator[tuple[pika.BasicProperties, bytes]]:
     """Take the messages that are in the queue now.
 
-    Others may publish all the time, so the broker gets no chance to send more than these: it would put back what we do
-    not take, and several messages may then change places.
+    Others may publish all the time, so the broker gets no chance to send more than these: it would requeue what we do
+    not take, and several messages may then be reordered.
     """
     channel = connection.channel()
     waiting = min(channel.queue_declare(queue, passive=True).method.message_count, 10_000)

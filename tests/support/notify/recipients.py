@@ -1,5 +1,5 @@
-"""A small town for tests of telling people: everybody has addresses, which can die, and each channel has a provider,
-which can end."""
+"""A test driver for notifications: everybody has addresses, which can become invalid, and each channel has a fake
+provider, which can fail."""
 
 from __future__ import annotations
 
@@ -88,7 +88,7 @@ class Carrier:
 
 
 class Register:
-    """Takes the place of the API. `people` has everybody's addresses, and `cases` the state of each case."""
+    """A fake of the API. `people` has everybody's addresses, and `cases` the state of each case."""
 
     def __init__(self) -> None:
         self.people: dict[str, Contact] = {}
@@ -114,8 +114,8 @@ class Register:
 
 
 class Town(Office):
-    """Tells people about their cases by email, text message, letter and WeChat. `told` is what has reached them, except
-    for letters, which `print_letters` returns."""
+    """Notifies people about their cases by email, text message, letter and WeChat. `told` is what has reached them,
+    except for letters, which `print_letters` returns."""
 
     def __init__(self, database: Database) -> None:
         super().__init__(database)
@@ -162,8 +162,8 @@ class Town(Office):
     def tell(
         self, person: str, event: str, number: str = "", state: str = "accepted", decision: str = "", **more: Any
     ) -> str:
-        """Let something happen to a case, whose state is `state` from now on. Tell the applicant, and return the number
-        of the case. `more` are other fields of its `Standing`."""
+        """Let something happen to a case, whose state is `state` from now on. Notify the applicant, and return the
+        number of the case. `more` are other fields of its `Standing`."""
         number = number or str(uuid.uuid4())
         self.register.cases[number] = Standing(state, decision=decision or None, department="civil-affairs", **more)
         self.last_event = str(uuid.uuid4())

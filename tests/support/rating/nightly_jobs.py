@@ -23,7 +23,7 @@ from tests.support.servers.processes import wait_until
 
 _COLUMNS = ", ".join(f'"{name}"' for name in (*Place._fields, *FACTS))
 COUNTED = f"(SELECT {_COLUMNS} FROM figures UNION ALL SELECT {_COLUMNS} FROM next_figures) AS counted"  # noqa: S608
-"""An SQL expression with all figures about ratings: those that are already published, and those that are published
+"""An SQL expression with all statistics about ratings: those that are already published, and those that are published
 after the next night."""
 
 NIGHT = timedelta(days=1, hours=18)

@@ -100,7 +100,7 @@ class Office:
         return {fact: count for fact, count in counts.items() if count}
 
     def told(self, place, value):
-        """Return the events whose field `place` has this value, in their order."""
+        """Return the events in which `field` has this value, in their order."""
         with self.database.transaction() as session:
             rows = session.execute(text("SELECT body FROM outbox ORDER BY id")).scalars()
             found = [Envelope.from_json(body) for body in rows if value in body]

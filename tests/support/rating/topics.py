@@ -17,7 +17,7 @@ LATER = MORNING + timedelta(days=31)
 
 
 class Office:
-    """A department, and people who tell it something."""
+    """A department, and people who give it feedback."""
 
     def __init__(self, database):
         self.database = database

@@ -90,10 +90,10 @@ def guarding(
     port: int, issuer: str, relying_party: dict[str, str], resource_server: dict[str, str]
 ) -> Iterator[Apache]:
     """Run Apache until the block ends. It serves `/` to people who are signed in, `/out` to everybody, and `/programs`
-    to programs that send an access token.
+    to API clients that send an access token.
 
     Each of the two clients is given as `onehall client add` prints it. Apache signs people in as the client
-    `relying_party`, and asks about access tokens as `resource_server`.
+    `relying_party`, and introspects access tokens as `resource_server`.
     """
     folder = Path(tempfile.mkdtemp(prefix="onehall-apache-"))
     try:

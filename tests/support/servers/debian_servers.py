@@ -1,4 +1,4 @@
-"""Starts servers from Debian's packages, which none of us wrote, for tests of how our programs work with them."""
+"""Starts servers from Debian's packages, which none of us wrote, for tests of how our code works with them."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def free_port() -> int:
 @contextmanager
 def running(command: Sequence[str | Path], folder: Path, log: Path, answers: Callable[[], bool]) -> Iterator[None]:
     """Run a server from a Debian package until the block ends. All its files are in `folder`. The block begins when the
-    function `answers` returns true.
+    function `is_up` returns true.
 
     If the tests run as root, the server runs as another user.
     """

@@ -20,8 +20,8 @@ SECRET = "s+3 cret"
 
 
 def new_key(algorithm: str) -> dict[str, Any]:
-    """Return a new private key to sign with. All of them have the same name, as with providers that replace a key
-    without telling."""
+    """Return a new private key to sign with. All of them have the same key ID, as with providers that rotate a key
+    without notice."""
     about = {"kid": "one", "use": "sig"}
     made = ECKey.generate_key("P-256", about) if algorithm == "ES256" else RSAKey.generate_key(2048, about)
     return dict(made.as_dict(private=True))
@@ -45,7 +45,7 @@ def running(
     clock_seconds: int = 0,
     secret: str = SECRET,
 ) -> Iterator[None]:
-    """Run the provider at the address `issuer`. `person` is whoever signs in there. OneHall at `base_url` knows it as
+    """Run the provider at the URL `issuer`. `person` is whoever signs in there. OneHall at `base_url` knows it as
     `name`."""
     given = {
         "issuer": issuer,

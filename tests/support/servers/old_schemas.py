@@ -1,4 +1,4 @@
-"""Makes databases that a test has to itself: empty, new, or in the state of a former version."""
+"""Makes databases that a test has to itself: empty, new, or in the state of a previous version."""
 
 from __future__ import annotations
 

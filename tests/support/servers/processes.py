@@ -49,18 +49,18 @@ def kill(process: subprocess.Popen[bytes]) -> None:
 
 
 def wait_until(what: str, holds: Callable[[], T], seconds: float = SLOW) -> T:
-    """Call the function `holds` again and again until its answer is true, and return that answer. If this takes too
-    long, raise an error. `what` is the text that the error shows."""
+    """Poll the function `holds` until its result is true, and return that result. On a timeout, raise an error. `what`
+    is the text that the error shows."""
     deadline = time.monotonic() + seconds
     while not (answer := holds()):
         if time.monotonic() > deadline:
             raise AssertionError(f"not within {seconds} s: {what}")
-        time.sleep(0.05)  # look again soon, and do not guess how long it takes
+        time.sleep(0.05)  # poll again soon, and do not guess how long it takes
     return answer
 
 
 class Failpoint:
-    """A named place in our code at which a process stops itself, so that a test can kill it there
+    """A named point in our code at which a process stops itself, so that a test can kill it there
     (`chassis.util.failpoints`)."""
 
     def __init__(self, name: str, folder: Path) -> None:
@@ -72,5 +72,5 @@ class Failpoint:
         return self._file.exists()
 
     def wait(self) -> None:
-        """Wait until the process has stopped at this place."""
+        """Wait until the process has stopped at this failpoint."""
         wait_until(f"{self._file.name} reached", lambda: self.is_reached, SLOW)

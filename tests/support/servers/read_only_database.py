@@ -17,7 +17,7 @@ from tests.support.servers.processes import wait_until
 @contextmanager
 def new_sessions_read_only(url: str) -> Iterator[None]:
     """Make all sessions read-only that are opened during the block. They stay read-only after it, and older sessions
-    can still write. This happens if a program connects to the wrong server after a failover."""
+    can still write. This happens if a client connects to the wrong server after a failover."""
     name = urlsplit(url).path.removeprefix("/")
     _alter(url, f"ALTER DATABASE {name} SET default_transaction_read_only = on")
     try:

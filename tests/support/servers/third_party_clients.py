@@ -20,20 +20,20 @@ from tests.node import MODULES
 from tests.support.servers.processes import SLOW
 
 REDIRECT_URI = "http://127.0.0.1:9666/callback"
-"""The address to which the provider sends the browser back. No server listens there: the tests' browser only reads the
-address, and does not open it."""
+"""The URL to which the provider redirects the browser. No server listens there: the tests' browser only reads the URL,
+and does not open it."""
 
 
 class Person:
-    """A person who signs in to a program and allows it to read their data. Their browser keeps its cookies."""
+    """A person who signs in to a client and allows it to read their data. Their browser keeps its cookies."""
 
     def __init__(self, username: str = "citizen", redirect_uri: str = REDIRECT_URI) -> None:
         self.browser = httpx2.Client(timeout=SLOW)
         self._username, self._redirect_uri = username, redirect_uri
 
     def open(self, url: str) -> str:
-        """Open the address of the provider to which a program sends the browser, and sign in if necessary. Return the
-        address to which the provider sends the browser back. It contains the answer for the program."""
+        """Open the provider's URL to which a client redirects the browser, and sign in if necessary. Return the URL to
+        which the provider redirects back. It contains the authorization response for the client."""
         return authorize(self.browser, url, self._redirect_uri, self._username, PASSWORD)
 
     def close(self) -> None:

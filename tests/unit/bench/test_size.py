@@ -1,4 +1,4 @@
-"""`make bench ARGS=size` writes no costs that other programs on the machine have made too high."""
+"""`make bench ARGS=size` writes no costs that other processes on the machine have made too high."""
 
 from __future__ import annotations
 

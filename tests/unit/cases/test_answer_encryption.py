@@ -1,4 +1,4 @@
-"""A value that is sealed for one request cannot be opened for another one, even if somebody copies it there."""
+"""A value that is encrypted for one request cannot be decrypted for another one, even if somebody copies it there."""
 
 import json
 

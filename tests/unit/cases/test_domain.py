@@ -577,8 +577,8 @@ def test_nobody_works_on_a_case_of_their_own(role, action):
 
 
 def heard_by(change):
-    """Yield the type of each event of a change, and the departments that hear of this event. Check that no department
-    gets an event twice."""
+    """Yield the type of each event of a change, and the departments that receive it. Check that no department gets an
+    event twice."""
     for event in change.events:
         keys = [event.routing_key, *change.other_keys(event)]
         places = [tuple(key.split(".")[2:4]) for key in keys]

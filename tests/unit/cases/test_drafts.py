@@ -67,8 +67,8 @@ def test_a_revision_that_never_was(base):
 
 @given(st.lists(st.tuples(st.integers(0, 3), CHANGES), max_size=8))
 def test_nobodys_change_is_lost_silently(steps):
-    """Each field has one of three values: the one that was sent, the former one (and the sender is told so), or one
-    that this sender did not change."""
+    """Each field has one of three values: the one that was sent, the previous one (and the sender gets a conflict), or
+    one that this sender did not change."""
     draft = draft_of()
     history = [draft]
     for back, changes in steps:
@@ -93,7 +93,7 @@ def saved(draft, base, page, number=None, **changes):
 @pytest.mark.parametrize("numbers", [(1, 2, 3), (None, None, None)], ids=["with scripts", "without"])
 def test_a_typo_that_is_undone_after_a_lost_answer_stays_undone(numbers):
     right = saved(draft_of(), 0, "p", numbers[0], name="right").draft
-    wrong = saved(right, 1, "p", numbers[1], name="wrong").draft  # the page never gets this answer
+    wrong = saved(right, 1, "p", numbers[1], name="wrong").draft  # the response to this is lost
     undone = saved(wrong, 1, "p", numbers[2], name="right")
     assert (undone.draft.form, undone.conflicts) == ({"name": "right"}, ())
     assert saved(undone.draft, 1, "p", numbers[2], name="right").draft == undone.draft
@@ -125,8 +125,8 @@ TYPED = st.tuples(st.sampled_from("pq"), FIELDS, st.sampled_from("abc"), st.bool
 
 @given(st.lists(TYPED, max_size=12))
 def test_the_last_answer_of_a_page_stays_whatever_answers_were_lost(steps):
-    """Two pages change answers, and some never hear that these were saved. What a page has typed last is then saved,
-    or it is told of the other page's answer."""
+    """Two pages change answers, and some responses to their saves are lost. What a page has typed last is then saved,
+    or it gets a conflict with the other page's answer."""
     draft = draft_of(name="a", address="a", phone="a")
     known = dict.fromkeys("pq", draft.revision)
     shown = {page: dict(draft.form) for page in "pq"}

@@ -1,4 +1,4 @@
-"""What people search for in vain is collected without anything that says who they are."""
+"""Failed searches are collected without personal data."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Running cases of another system: what its files say, however they were saved, and what becomes of it here."""
+"""Data import of running cases from a legacy system: how its files are parsed, however they were saved, and what cases
+they become."""
 
 import json
 from datetime import UTC, date, datetime, timedelta
@@ -44,7 +45,7 @@ def found(files, columns=None):
 
 
 def case_of(system, columns=None):
-    """The only case of a system, as it is taken over."""
+    """Return the only case of a system, as it is imported."""
     said = found(system.files(), columns)
     assert said.faults == []
     (former,) = said.running
@@ -173,7 +174,7 @@ def test_a_date_that_may_mean_another_day_is_no_date(said):
     assert moment(said) is None
 
 
-# What is wrong
+# Invalid input
 
 
 @pytest.mark.bad_input("cases of another system with an ambiguous date, a rounded number or an unknown service")

@@ -122,7 +122,7 @@ def test_a_slow_one_is_waited_for_only_so_long(url: str, monkeypatch: pytest.Mon
         ("/hospital", "wrong", "token-401"),
         # the secret of another register
         ("/hospital", HOUSEHOLDS_SECRET, "token-401"),
-        # a wrong address does not mean that the register has looked and found nothing
+        # a wrong URL does not mean that the register has searched and found nothing
         ("/nowhere", HOSPITAL_SECRET, "token-404"),
     ],
 )
@@ -187,8 +187,8 @@ def _with_answer(
 
 
 def _answering(dumps, body):
-    """Return a function that turns the register's answers into JSON. It returns `body` for the answer `{"_": "raw"}`,
-    and calls `dumps` for all others."""
+    """Return a function that turns the register's responses into JSON. It returns `body` for the response `{"_":
+    "raw"}`, and calls `dumps` for all others."""
     return lambda content, **more: body.decode() if content == {"_": "raw"} else dumps(content, **more)
 
 

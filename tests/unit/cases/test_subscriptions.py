@@ -302,7 +302,8 @@ def test_no_agreement_of_nothing(change, fault):
 
 
 def refused(rule, *arguments, **keywords):
-    """Call a function that must refuse its arguments. Return for each fault where it is, and which rule it breaks."""
+    """Call a function that must refuse its arguments. Return for each error its JSON pointer, and which rule it
+    breaks."""
     with pytest.raises(InvalidInput) as refusal:
         rule(*arguments, **keywords)
     return [(fault["pointer"], fault["rule"]) for fault in refusal.value.faults]

@@ -17,7 +17,7 @@ from onehall.local.state import ROOT
 
 
 class Process:
-    """A process of ours, as its container sees it. `well` are the paths at which it answers with 200."""
+    """A process of ours, as its container sees it. `well` are the paths at which it responds with 200."""
 
     def __init__(self) -> None:
         self.well = {"/healthz", "/readyz"}

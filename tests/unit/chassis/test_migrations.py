@@ -1,5 +1,4 @@
-"""The migrations of a service form a single line. If two of them were the last one, every installation and upgrade
-would stop."""
+"""The migrations of a service form a linear history. If it had two heads, every installation and upgrade would stop."""
 
 import re
 
@@ -32,7 +31,7 @@ def test_a_new_database_gets_the_newest_migration_too(folder):
 
 
 def test_what_new_databases_get_does_not_depend_on_the_server_that_wrote_it():
-    """PostgreSQL 18 tells how a rule was named that older servers do not name."""
+    """PostgreSQL 18 reports the names of NOT NULL constraints, which older servers do not name."""
     column = "CREATE TABLE figures (\n    item text {}NOT NULL,\n    CONSTRAINT c CHECK (true)\n);\n"
     named, unnamed = (as_statements(column.format(name)) for name in ("CONSTRAINT figures_item_not_null ", ""))
     assert named == unnamed

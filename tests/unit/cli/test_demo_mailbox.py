@@ -30,7 +30,7 @@ def subjects(mails: KeptMails) -> list[str]:
 
 
 def test_the_oldest_email_comes_first_even_after_the_machine_was_started_again(folder):
-    """The mail server names the files by a clock that begins anew with the machine."""
+    """The mail server names the files by a clock that restarts with the machine."""
     keep(folder, "14723.450657.1.localhost", "first", at=1_000)
     keep(folder, "9.100000.1.localhost", "second", at=2_000)
     keep(folder, "21.100000.2.localhost:2,S", "third", at=3_000, place="cur")

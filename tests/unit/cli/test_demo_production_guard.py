@@ -25,7 +25,7 @@ ELSEWHERE = {
 
 @pytest.fixture
 def asked(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[str]:
-    """The addresses at which the commands would sign somebody in. The local platform was started as `LOCAL` says."""
+    """The URLs at which the commands would sign somebody in. The local platform was started as `LOCAL` says."""
     addresses: list[str] = []
     monkeypatch.setattr(api_helpers, "get_token", lambda base, _: addresses.append(base) or "a token")
     monkeypatch.setattr(api_helpers, "file_case", lambda base, **_: addresses.append(base) or "a number")

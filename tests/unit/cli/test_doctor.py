@@ -340,7 +340,7 @@ def test_one_wrong_clock_is_one_finding(here, database, code):
 
 
 def faults_with(monkeypatch, parts):
-    """Return what `doctor` finds wrong on a platform whose processes all report these faults."""
+    """Return what `doctor` finds wrong on a platform whose processes all report these errors."""
     seen = {part: {"fault": fault, "since": NOW.isoformat(), "at": NOW.isoformat()} for part, fault in parts.items()}
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
     monkeypatch.setattr(

@@ -1,4 +1,5 @@
-"""Commands speak the language of the environment to people, and always the same one to programs."""
+"""i18n of the CLI: text for people follows the locale of the environment, and machine-readable output is always in
+English."""
 
 from __future__ import annotations
 

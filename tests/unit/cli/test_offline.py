@@ -35,7 +35,7 @@ esac
 
 @pytest.fixture
 def machine(tmp_path, monkeypatch):
-    """A machine with a program `docker`, which notes how it is called."""
+    """A machine with a fake `docker`, which records how it is called."""
     program = tmp_path / "bin" / "docker"
     program.parent.mkdir()
     program.write_text(DOCKER)

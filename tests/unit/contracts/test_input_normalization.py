@@ -1,5 +1,5 @@
-"""If a text can mean only one thing, it is read as that, in whatever way it is typed. If it can mean nothing, the
-result is None."""
+"""Input normalization: a text that can mean only one thing is read as that, however it is typed. If it can mean
+nothing, the result is None."""
 
 from email.utils import getaddresses
 

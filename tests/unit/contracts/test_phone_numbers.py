@@ -1,4 +1,4 @@
-"""A telephone number is kept so that somebody can dial it, however it was written."""
+"""A telephone number is normalized so that somebody can dial it, however it was written."""
 
 import pytest
 

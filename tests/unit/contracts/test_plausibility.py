@@ -30,7 +30,7 @@ FAMILY = {
 
 
 def found(item, **answers):
-    """The doubts about the item's example with other answers. None leaves an answer out."""
+    """Return the plausibility warnings for the item's example with other answers. None leaves an answer out."""
     description = CATALOGUE.get(item).description
     form = description["example"] | answers
     given = {name: answer for name, answer in form.items() if answer is not None}

@@ -1,4 +1,4 @@
-"""How the client of the API behaves if a call gets no proper answer."""
+"""How the API client handles failed requests: retries, idempotency keys, token renewal and errors."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from tests.support.fakes.oauth_provider import Provider
 
 SECRET = "a-secret"
 LOST: Any = None
-"""Stands for a connection that ends without an answer."""
+"""Stands for a connection that ends without a response."""
 TOO_LONG = (413, {"title": "Too long"})
-"""An answer that the platform gives before it has read the request's body. The connection ends after it."""
+"""A response that the platform sends before it has read the request's body. The connection ends after it."""
 
 
 class Platform(Provider):
-    """Takes the place of the platform: an OAuth provider with an API. The API gives the `answers` one after another. An
-    answer has a status, a body as JSON or bytes, and perhaps headers."""
+    """A fake of the platform: an OAuth provider with an API. The API returns the `answers` one after another. Each has
+    a status, a body as JSON or bytes, and perhaps headers."""
 
     def __init__(self) -> None:
         super().__init__("dept-civil-affairs", SECRET, "token-0")
@@ -153,7 +153,7 @@ def test_a_change_of_one_version_is_not_made_again(platform: Platform, api: Api,
 
 
 def test_a_change_with_a_key_is_made_again(platform: Platform, api: Api, pauses: list[float]) -> None:
-    """The platform knows it by its key, before it looks at the version."""
+    """The platform recognises it by its idempotency key, before it checks the version."""
     platform.answers = [LOST, AWAY, CASE]
     api.act_on_case("1", {"action": "approve"}, if_match='"3"', idempotency_key="decision-1")
     sent = {(headers["idempotency-key"], headers["if-match"], body) for _, _, headers, body in platform.asked}

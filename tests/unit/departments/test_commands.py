@@ -1,4 +1,4 @@
-"""A department's commands answer an address of the wrong form with one line that says what to do."""
+"""A department's commands reject a malformed URL with one line that says what to do."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a department's program asks the provider, and how it deals with the answers."""
+"""OAuth client credentials: what a department's client sends to the provider, and how it handles the responses."""
 
 import socket
 import ssl

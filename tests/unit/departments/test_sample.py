@@ -1,4 +1,4 @@
-"""The sample of a department's own case system keeps what officials decide, whatever the platform answers."""
+"""The sample of a department's own case system keeps what officials decide, whatever the platform responds."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FIRST: dict[str, Any] = {"number": "N-1", "item": "birth-registration", "status"
 
 
 class FakeApi:
-    """Takes the place of the API. `cases` are those that the system has, and `answer` is called for each action."""
+    """A fake of the API. `cases` are those that the system has, and `answer` is called for each action."""
 
     def __init__(self) -> None:
         self.cases: list[dict[str, Any]] = [FIRST]

@@ -1,4 +1,4 @@
-"""The command that pins the images of others by digest, with a stand-in for `docker`."""
+"""The command that pins third-party images by digest, with a stand-in for `docker`."""
 
 from __future__ import annotations
 

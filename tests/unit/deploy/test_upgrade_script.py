@@ -1,4 +1,4 @@
-"""The script that upgrades a platform on Kubernetes, with a stand-in for `kubectl` that notes what it is asked."""
+"""The script that upgrades a platform on Kubernetes, with a fake `kubectl` that records its calls."""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ def avoided(language: str) -> re.Pattern[str]:
 
 
 def texts_in(content: Any, place: str = "") -> Iterator[tuple[str, str]]:
-    """(place, text) of each string in what YAML has read."""
+    """Yield (location, text) of each string in parsed YAML."""
     if isinstance(content, dict):
         for name, inner in content.items():
             yield from texts_in(inner, f"{place}.{name}".lstrip("."))

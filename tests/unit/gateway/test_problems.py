@@ -1,4 +1,4 @@
-"""What clients are told if something goes wrong."""
+"""Error responses: the problem details (RFC 9457) that clients get if something goes wrong."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The gateway tells `identity` that it has started."""
+"""The gateway notifies `identity` that it has started."""
 
 import asyncio
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-"""Forbids the forms that have made end-to-end tests fail by chance."""
+"""Forbids the patterns that have made end-to-end tests flaky."""
 
 from __future__ import annotations
 

@@ -12,8 +12,7 @@ PROGRAM = Client("program", "Program", scopes=("events",), department="civil-aff
 
 
 class List:
-    """Takes the place of the broker's list of connections. It has one connection, with the consumers that the list
-    shows now."""
+    """A fake of the broker's list of connections. It has one connection, with the consumers that the list shows now."""
 
     def __init__(self):
         self.tags = ["reader"]

@@ -13,7 +13,7 @@ NOW = datetime(2026, 11, 24, tzinfo=UTC)
 
 
 class Stored:
-    """Takes the place of the database with the signing keys. `found` is `None` before there are keys."""
+    """A fake of the database with the signing keys. `found` is `None` before there are keys."""
 
     def __init__(self) -> None:
         self.found: SigningKeys | None = SigningKeys({}, ({"kid": "one"},))

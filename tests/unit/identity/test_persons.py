@@ -1,4 +1,4 @@
-"""Identifiers: each has one spelling, a mask that hides it, a seal that can change its key, and an index that reveals
+"""Personal identifiers: each has one normal form, a mask, encryption with key rotation, and a blind index that reveals
 nothing."""
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Which roles the groups of an office give, and when an operator has to look first."""
+"""Which roles the groups of an office give, and when an operator has to review the changes first."""
 
 from __future__ import annotations
 

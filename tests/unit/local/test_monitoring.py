@@ -1,4 +1,4 @@
-"""`make run OBSERVE=1` watches a local platform, or says in one line what that needs."""
+"""`make run OBSERVE=1` monitors a local platform, or says in one line what that needs."""
 
 import shutil
 

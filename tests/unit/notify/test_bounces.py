@@ -51,7 +51,7 @@ def test_the_address_names_the_mail_and_else_its_id_does() -> None:
         report(ONE, to=NOBODY, message="not-ours"),
         report(ONE, to=f"bounces+{ONE}@hall.example.org", message="x"),
         report(ONE, to=f"no-bounces+{ONE}@hall.example", message="x"),
-        # a person's program has answered automatically, at the same address
+        # a person's mail client has replied automatically, at the same address
         f"To: bounces+{ONE}@hall.example\r\nAuto-Submitted: auto-replied\r\n\r\nAction: failed\r\n".encode(),
         report(ONE).replace(b"multipart/report", b"multipart/mixed"),
         b"",

@@ -16,7 +16,7 @@ NAME = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "El
 
 
 class Api:
-    """Takes the place of those parts of the gateway's API that `notify` calls."""
+    """A fake of those parts of the gateway's API that `notify` calls."""
 
     def __init__(self) -> None:
         self.calls: Counter[str] = Counter()
@@ -171,7 +171,7 @@ def test_old_names_outlive_an_api_that_is_down(directory: Directory, api: Api, c
     api.status["/api/v1/items/elderly-card"] = 503
     clock.seconds += 301
     assert directory.item_names("elderly-card") == NAME
-    # while the API is down, people who read their inbox do not wait for another answer that will not come
+    # while the API is down, people who read their inbox do not wait for another response that will not come
     directory.item_names("other")
     assert api.calls["/api/v1/items/other"] == 0
 

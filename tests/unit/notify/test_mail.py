@@ -54,7 +54,7 @@ def test_headers() -> None:
     assert sent["Message-ID"] == f"<{DELIVERY}@hall.example>"
     assert sent["Auto-Submitted"] == "auto-generated"
     assert sent.get_content_type() == "multipart/alternative"
-    # a mail program shows the last part that it understands (RFC 2046, section 5.1.4)
+    # a mail client shows the last part that it understands (RFC 2046, section 5.1.4)
     plain, html = sent.iter_parts()
     assert (plain.get_content_type(), html.get_content_type()) == ("text/plain", "text/html")
     assert (plain.get_content_charset(), html.get_content_charset()) == ("utf-8", "utf-8")
@@ -119,7 +119,7 @@ def test_one_address_is_addressed(recipient: str) -> None:
 
 
 class Smtp:
-    """Takes the place of a connection to a mail server, and raises an error as smtplib would."""
+    """A fake connection to a mail server. It raises an error as smtplib would."""
 
     has_mail = False
 

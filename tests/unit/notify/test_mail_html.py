@@ -22,7 +22,7 @@ SMALLEST = {"html", "head", "meta", "title", "body", "div", "p", "br", "a", "spa
 
 
 class Page(HTMLParser):
-    """Finds what a mail program shows of a mail that is a page in HTML."""
+    """Finds what a mail client shows of a mail that is a page in HTML."""
 
     def __init__(self, html: str) -> None:
         super().__init__()

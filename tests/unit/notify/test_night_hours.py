@@ -82,7 +82,7 @@ def test_who_has_just_done_something_is_awake_and_hours_later_is_not() -> None:
         assert waits(claim("case.submitted", now, channel), now) is None
     later = now + timedelta(hours=2)
     morning = at("08:00") + timedelta(days=1)
-    # the mail server was away, or the mail came back and a text message is sent instead
+    # the mail server was down, or the mail bounced and a text message is sent instead
     for told in (
         claim("case.submitted", later, age=120),
         claim("case.submitted", later, "sms", happened_at=now),

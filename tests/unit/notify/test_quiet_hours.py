@@ -1,5 +1,5 @@
-"""Quiet hours and digests follow the clock on the person's wall, even after midnight and when summer time begins or
-ends."""
+"""Quiet hours and digests follow the person's local time, also across midnight and daylight saving time (DST)
+changes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Some SMSCs write the ids in their receipts differently from those in their answers."""
+"""Some SMSCs write the ids in their receipts differently from those in their responses."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ KINDS: dict[str, tuple[Write, Write]] = {
     "with zeros in receipts": (str, "{:010d}".format),
 }
 """The kinds of SMSC (the servers from which phones get text messages). For each kind, the first function writes the ids
-of messages in answers, and the second one in receipts."""
+of messages in responses, and the second one in receipts."""
 
 WANG, LI = "+8613800000001", "+85251230002"
 
 
 class Smsc:
-    """An SMSC, from which phones get text messages. It writes the ids of messages in its answers and receipts as its
+    """An SMSC, from which phones get text messages. It writes the ids of messages in its responses and receipts as its
     kind does."""
 
     def __init__(self, kind: str) -> None:

@@ -1,4 +1,4 @@
-"""How mails get through a connection to a mail server, with and without several commands at once (RFC 2920)."""
+"""Sending mails over an SMTP connection, with and without pipelining (RFC 2920)."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ class Server:
         if is_known or self.is_careless:
             envelope.rcpt_tos.append(address)
         elif self.hangs_up:
-            # after the answer, which is written next
+            # after the reply, which is written next
             asyncio.get_running_loop().call_soon(server.transport.close)
         return "250 OK" if is_known else "550 5.1.1 no such user"
 

@@ -1,5 +1,5 @@
-"""While there is nothing to send, the sender checks the mail server: seldom while it works, and soon again after a
-failure."""
+"""SMTP health check: while there is nothing to send, the sender checks the mail server: seldom while it works, and soon
+again after a failure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a browser is sent: encrypted for it, and within the limits of push services."""
+"""Web push messages to a browser: encrypted for it, and within the limits of push services."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A platform has either no keys for notices in browsers, or a pair that fits together."""
+"""A platform has either no keys for web push (VAPID), or a pair that fits together."""
 
 from __future__ import annotations
 

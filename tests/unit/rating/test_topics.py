@@ -1,4 +1,4 @@
-"""What many people say is grouped by what it is about, and only if it comes from enough different people."""
+"""Common topics: ratings and messages are grouped by topic, and only if they come from enough different people."""
 
 import pytest
 import yaml
@@ -13,7 +13,7 @@ SHIPPED = yaml.safe_load((words.Path(words.__file__).parent / "everyday_words.ya
 
 
 def said(person, text=None, about=MESSAGES, region="511602", **more):
-    """Return what somebody has said once. Nothing in these texts has to be masked."""
+    """Return one piece of feedback. Nothing in these texts has to be masked."""
     number = f"{person}-{text}-{more}"
     return Said(number, about, more.pop("department", "tax"), region, person, text=text, masked=text, **more)
 

@@ -67,7 +67,7 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
     form = form.with_sources({name: source_of(page, source) for name, source in found["sources"].items()})
     field = open_field(form)
     address = f"{page.place.base}/apply"
-    # the page contains the draft's id, so that pressing the button twice begins one draft
+    # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
     hidden = [("idempotency_key", str(uuid.uuid4()))]
     if field is None:
         known = [(each.label, form.overseen(each)) for each in fields_of(form) if each.has_answer]

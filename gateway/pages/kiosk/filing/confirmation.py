@@ -1,5 +1,5 @@
-"""The page at a kiosk after an application was sent. It says that it has arrived and what happens next, and offers the
-receipt."""
+"""The confirmation page at a kiosk after an application was sent. It says that it has arrived and what happens next,
+and offers the receipt."""
 
 from __future__ import annotations
 

@@ -22,7 +22,7 @@ CHANGED: Final = "_change"
 ANSWERED: Final = "_answered"
 """The name of the field with the question that the person has answered on the previous page."""
 BEFORE: Final = "_before"
-"""The name of the field with the former answer. It stays if the person types nothing."""
+"""The name of the field with the previous answer. It stays if the person types nothing."""
 
 
 @router.post("/{number:code}/correct/questions")

@@ -1,4 +1,4 @@
-"""Finds out which of the keys on the screen a question needs. They have no letters: for free text, the kiosk has a
+"""Finds out which on-screen keypad a question needs. The keypads have no letters: for free text, the kiosk has a
 keyboard."""
 
 from __future__ import annotations

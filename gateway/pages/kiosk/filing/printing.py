@@ -1,5 +1,5 @@
 """Printing at a kiosk: one touch prints a certificate, a decision or a receipt. The browser only gets pictures of the
-pages, so it never opens or keeps a file."""
+pages, so it never opens or stores a file."""
 
 from __future__ import annotations
 
@@ -98,7 +98,7 @@ def _rows(page: Page, case: dict[str, Any], code: str | None, filed: date) -> li
 
 
 def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = False) -> Response:
-    """Answer with a page that prints these pictures as soon as it is loaded. The browser keeps nothing of the page
+    """Respond with a page that prints these pictures as soon as it is loaded. The browser caches nothing of the page
     (`Cache-Control`), not even the pictures."""
     return page.render(
         "kiosk/sheets.html",
@@ -109,7 +109,8 @@ def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = F
 
 
 def _address(sheet: bytes) -> str:
-    """Return a picture as an address (`data:`). Documents that we make are PNGs, and pages of sealed ones JPEGs."""
+    """Return a picture as a `data:` URL. Documents that we make are PNGs, and pages of those with an official seal
+    JPEGs."""
     kind = "jpeg" if sheet.startswith(b"\xff\xd8") else "png"
     return f"data:image/{kind};base64,{b64encode(sheet).decode()}"
 
@@ -117,6 +118,6 @@ def _address(sheet: bytes) -> str:
 @router.get("/results/{number:code}")
 @router.get("/receipts/{number:code}")
 async def return_to_list(page: ThisPage, number: str) -> Response:
-    """Redirect to the list of things to print. This address is only meant for posts. Browsers also open it with GET if
-    somebody reloads the page that prints. Because of the redirect, nothing is printed twice."""
+    """Redirect to the list of things to print. This URL is only meant for POST requests. Browsers also open it with GET
+    if somebody reloads the page that prints. Because of the redirect, nothing is printed twice."""
     return RedirectResponse(f"{page.place.base}/print", 303)

@@ -29,8 +29,8 @@ the answer empty, the existing one stays."""
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """A question and what its page needs. `answers` are the existing answers of the application, and `back` is the
-    address of the previous page.
+    """A question and what its page needs. `answers` are the existing answers of the application, and `back` is the URL
+    of the previous page.
 
     The new answer is posted to `sent_to`, together with the `hidden` fields. `is_kept` says that it is then saved, so
     that the next page can be reloaded.
@@ -46,7 +46,7 @@ class Question:
     @property
     def now(self) -> str:
         """The existing answer in masked form if it identifies a person, such as an ID number, and otherwise an empty
-        text. Other people may see the screen, so nobody can edit such an answer: they can only type it again."""
+        string. Other people may see the screen, so nobody can edit such an answer: they can only type it again."""
         return mask(str(self.field.value)) if self.field.is_identifier and self.field.has_answer else ""
 
 
@@ -66,7 +66,7 @@ def _is_missing(field: Field) -> bool:
 def show(
     page: Page, item: dict[str, Any], question: Question, status: int = 200, found: dict[str, Any] | None = None
 ) -> Response:
-    """Show the page of a question. `found` is the answer of `cases.get_draft`, or None if there is no draft yet."""
+    """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet."""
     field, found = question.field, found or {}
     registers = [each for each in found.get("registers", ()) if field.name in each["filled"]]
     return page.render(
@@ -99,7 +99,7 @@ async def go_on(page: ThisPage, draft: str) -> Response:
 
 @router.get("/{draft:code}/questions/{group:code}")
 async def show_question(page: ThisPage, draft: str, group: str) -> Response:
-    """Show the page of a single question. At other places, this address has the number of a group of questions
+    """Show the page of a single question. In other channels, this URL has the number of a group of questions
     instead."""
     opened = await open_draft(page, draft)
     field = field_named(opened.form, name_in(group))

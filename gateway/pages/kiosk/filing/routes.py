@@ -1,4 +1,4 @@
-"""The list of pages for applying at a kiosk, all below `/kiosk`."""
+"""The routers of the pages for applying at a kiosk, all below `/kiosk`."""
 
 from __future__ import annotations
 

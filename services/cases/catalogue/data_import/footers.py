@@ -1,4 +1,4 @@
-"""Recognises the lines that offices and their programs put below a list, or below each of its pages: totals,
+"""Recognises footers, the lines that offices and their programs put below a list, or below each of its pages: totals,
 signatures and remarks."""
 
 from __future__ import annotations

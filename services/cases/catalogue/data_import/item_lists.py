@@ -1,5 +1,5 @@
-"""Reads official lists of service items and makes an item of each row. If rows are invalid, the error names all of
-them.
+"""Data import: reads official lists of service items and makes an item of each row. If rows are invalid, the error
+names all of them.
 
 A row gives the department and the name, but no form and no documents. So its item is only a signpost (`online: false`):
 people find it by search and see its department, but cannot file a case for it here.
@@ -67,7 +67,7 @@ Owner = tuple[str, str]
 
 
 class BrokenList(ValueError):
-    """The list has faults, so nothing was imported. `faults` are (line, reason); line 0 stands for the whole file."""
+    """The list has errors, so nothing was imported. `errors` are (line, reason); line 0 stands for the whole file."""
 
     def __init__(self, faults: list[tuple[int, str]]) -> None:
         super().__init__(len(faults))
@@ -88,12 +88,12 @@ class ReadList:
     skipped: list[tuple[int, str]] = field(default_factory=list)
 
     def rows_of(self, faults: list[Fault]) -> list[tuple[int, str]]:
-        """Return the faults as (line of the list, text), sorted by the line that each item was read from."""
+        """Return the errors as (line of the list, text), sorted by the line that each item was read from."""
         return sorted((self.lines.get(fault.item, 0), f"{fault.place}: {fault.reason}") for fault in faults)
 
 
 def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str, Owner] | None = None) -> ReadList:
-    """Read an official list of service items. Raise `BrokenList` if it has faults.
+    """Read an official list of service items. Raise `BrokenList` if it has errors.
 
     `own_codes` are the official codes of items that are described in full here. `imported` has the owner of each item
     from earlier lists, by its code.
@@ -171,7 +171,7 @@ _HEADER_ROWS: Final = 20
 
 @dataclass(frozen=True, slots=True)
 class Header:
-    """The header row. `places` is the index of each column."""
+    """The header row. `indexes` has the index of each column."""
 
     line: int
     places: dict[str, int]
@@ -237,8 +237,8 @@ def _find_header(content: bytes) -> tuple[Header, Iterator[Row]]:
 def _only_list(lists: list[tuple[Header, Iterator[Row]]]) -> tuple[Header, Iterator[Row]]:
     """Return the only list that has rows. If none has any, return the first one.
 
-    Raise `BrokenList` for several lists with rows: a fault could not say which sheet its line is in, and importing only
-    the first list is not enough.
+    Raise `BrokenList` for several lists with rows: an error could not say which sheet its line is in, and importing
+    only the first list is not enough.
     """
     if len(lists) == 1:
         return lists[0]

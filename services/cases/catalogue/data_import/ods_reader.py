@@ -1,4 +1,4 @@
-"""Reads the sheets of a LibreOffice workbook (`.ods`, OpenDocument 1.3, part 3) row by row, as `workbooks` does for
+"""Reads the sheets of a LibreOffice workbook (`.ods`, OpenDocument 1.3, part 3) row by row, as `xlsx_reader` does for
 Excel."""
 
 from __future__ import annotations

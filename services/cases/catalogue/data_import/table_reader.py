@@ -1,4 +1,4 @@
-"""Reads tables as offices save them: Excel and WPS workbooks, and text in any encoding with any separator."""
+"""Reads tables as offices save them: Excel and WPS workbooks, and CSV in any encoding with any separator."""
 
 from __future__ import annotations
 

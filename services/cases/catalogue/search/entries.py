@@ -23,7 +23,7 @@ HELPS: Final = 1.1
 """Factors that raise the score of an entry if people can do more with it than go to an office.
 
 `ALL_AT_ONCE` is for items with one form for several services, `DONE_HERE` for other items with a form, and `HELPS` for
-matters of other offices, which have a phone number.
+referrals to other offices, which have a phone number.
 """
 
 _LEVELS: Final = ("village", "township", "county", "municipal", "provincial", "national")
@@ -80,8 +80,9 @@ def entry_of(description: Mapping[str, Any]) -> Entry:
 
 
 def entry_of_matter(matter: Matter) -> Entry:
-    """Return the entry of a matter that another office handles. An item that matches equally well is ranked before it.
-    The entry offers every act, such as replacing or changing, because the office handles the whole matter."""
+    """Return the entry of a referral: a service that another office handles. An item that matches equally well is
+    ranked before it. The entry offers every act, such as replacing or changing, because the office handles the whole
+    service."""
     texts = [*_folded(matter.name, NAME), *(Text(word, fold(word), KEYWORD) for word in matter.words)]
     texts += _folded(matter.office or {}, DEPARTMENT)
     name = matter.name["zh-Hans"]

@@ -1,4 +1,5 @@
-"""Finds similar spellings: words with one or two wrong letters, and titles with wrong, missing or moved characters."""
+"""Fuzzy matching: finds similar spellings: words with one or two wrong letters, and titles with wrong, missing or moved
+characters."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Finds the items that match a query, ranks them, and suggests a correction if nothing matches.
+"""The in-memory search index: finds the items that match a query, ranks them, and suggests a correction if nothing
+matches.
 
 The search tries the written text first, then the pinyin, then similar spellings. It scans a thousand items in a few
 milliseconds, so no index on disk is needed (docs/develop/reasons/service-items.md).

@@ -1,4 +1,5 @@
-"""Recognises words for acts other than applying: to replace, end, move or change something, such as a card.
+"""Recognises the intent of a query, by words for acts other than applying: to replace, end, move or change something,
+such as a card.
 
 A service that issues a card seldom replaces a lost one, and one that registers a business does not close it. So an item
 offers only the acts that its texts name.

@@ -1,4 +1,4 @@
-"""Everyday words for official terms. Imported items have no keywords, so people find them by these words."""
+"""Synonyms: everyday words for official terms. Imported items have no keywords, so people find them by these words."""
 
 from __future__ import annotations
 

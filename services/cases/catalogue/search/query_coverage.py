@@ -55,8 +55,8 @@ class _Part:
 
 
 def answering(folded: str, holders: Holders, places: Collection[int]) -> set[int]:
-    """Return the `places` of the entries that match a large enough share of the query (`ENOUGH`). If the query has no
-    words with content, all entries match."""
+    """Return the `positions` of the entries that match a large enough share of the query (`ENOUGH`). If the query has
+    no words with content, all entries match."""
     parts = [(part, [holders(term) for term in part.terms]) for part in _parts_of(folded)]
 
     def share(place: int) -> float:

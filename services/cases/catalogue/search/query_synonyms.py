@@ -1,4 +1,5 @@
-"""Everyday words that mean the same: `娃` and `新生儿`, `公交卡` and `乘车优待`, `refund` and `报销`.
+"""Synonyms for queries, everyday words that mean the same: `娃` and `新生儿`, `公交卡` and `乘车优待`, `refund` and
+`报销`.
 
 The search compares meanings as well as words. So people find an item by words that its author did not think of, and
 they find imported items, which have no keywords. The words are in `meanings.yaml`.
@@ -32,7 +33,7 @@ class Piece:
 
 
 def pieces(folded: str) -> list[Piece]:
-    """Split a text at its everyday words. If two such words begin at the same place, the longer one counts."""
+    """Split a text at its everyday words. If two such words begin at the same position, the longer one counts."""
     text, known = _OLD_AGE.sub("老人", folded), _known()
     units = [unit.span() for unit in _UNIT.finditer(text)]
     found: list[Piece] = []

@@ -1,4 +1,5 @@
-"""Prepares text for the search: one script, lower case, no punctuation; split into words or pairs of characters."""
+"""Normalizes and tokenizes text for the search: one script, lower case, no punctuation; split into words or pairs of
+characters (bigrams)."""
 
 from __future__ import annotations
 

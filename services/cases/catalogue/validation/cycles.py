@@ -60,7 +60,7 @@ class _Core(Generic[N]):
                     loose += [] if self.after[earlier] else [earlier]
 
     def cycle_through(self, start: N, longest: int) -> list[N]:
-        """Return the shortest path of at most `longest` steps from a node back to itself, or an empty list."""
+        """Return the shortest path of at most `max_length` steps from a node back to itself, or an empty list."""
         came_from: dict[N, N] = {}
         queue = deque([(start, 0)])
         while queue:

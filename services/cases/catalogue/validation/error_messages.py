@@ -1,4 +1,4 @@
-"""The texts of faults in the catalogue's three languages."""
+"""The messages of validation errors, in the catalogue's three languages."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The rules for documents that are fetched from their issuer.
+"""The validation rules for documents that are fetched from their issuer.
 
 The search must name the document's holder, and the fields that are compared must exist in the form and in the document.
 """
@@ -17,8 +17,8 @@ def faults_of(
 ) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield what is wrong with the rules for fetching one document.
 
-    The fields that these rules name in the fetched paper are checked only if all accepted papers are described kinds of
-    evidence. A paper that another item issues has the fields of that item's form.
+    The fields that these rules name in the fetched document are checked only if all accepted documents are described
+    kinds of evidence. A document that another item issues has the fields of that item's form.
     """
     if document.get("keys") and ID_NUMBER not in document["keys"] and not all(map(names_holders, document["proofs"])):
         yield f"{place}.keys", say("evidence-holder")

@@ -1,4 +1,4 @@
-"""The rules for a single item: its structure, its form and its languages."""
+"""The validation rules for a single item: its structure, its form and its languages."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ _OLDEST = 150
 
 
 def faults_of(description: Any) -> list[Fault]:
-    """Return every fault of one item. If the structure is invalid, the other rules are not checked."""
+    """Return every error of one item. If the structure is invalid, the other rules are not checked."""
     code = str(description.get("code", "?")) if isinstance(description, dict) else "?"
     found = [Fault(code, error.json_path, error.message[:500]) for error in _validator().iter_errors(description)]
     if not found:
@@ -133,7 +133,7 @@ def _faults_of_result(description: dict[str, Any]) -> Iterator[tuple[str, Said]]
 
 
 def _faults_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
-    """Yield the faults of what an office fills in when it approves. It is a small form, with the rules of forms."""
+    """Yield the errors of what an office fills in when it approves. It is a small form, with the rules of forms."""
     place, granted = "$.result.granted", granted_in(description)
     schema = schema_of_granted(description)
     try:
@@ -196,7 +196,7 @@ def _faults_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, Said
 
 
 def _faults_of_persons(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
-    """Yield a fault wherever `persons` or `named_by` refers to a field or a person that does not exist."""
+    """Yield an error wherever `persons` or `named_by` refers to a field or a person that does not exist."""
     fields, persons = description["form"]["properties"], description.get("persons", {})
     for code, person in persons.items():
         for part in ("name", "id_number", "birth_date", "sex"):

@@ -1,4 +1,5 @@
-"""The rules of joint items: every part exists, every answer has a field, and no parts wait for each other."""
+"""The validation rules of joint items: every part exists, every answer has a field, and no parts wait for each
+other."""
 
 from __future__ import annotations
 
@@ -22,7 +23,7 @@ _AT_LEAST: Final = ("minLength", "minimum")
 
 
 def faults_of(descriptions: Iterable[Description]) -> Iterator[Fault]:
-    """Yield the faults of every joint item among the items that would be published together."""
+    """Yield the errors of every joint item among the items that would be published together."""
     items = {each["code"]: each for each in descriptions}
     for description in items.values():
         if "parts" in description:
@@ -112,8 +113,8 @@ def _faults_of_mapping(joint: Description, index: int, part: Part, item: Descrip
 def _faults_of_documents(joint: Description, parts: list[Part], items: Mapping[str, Description]) -> Iterator[Fault]:
     """Check documents that several parts ask for.
 
-    Documents with the same code are handed in once. So they must be the same paper, and one file type must suit all
-    parts.
+    Documents with the same code are handed in once. So they must be the same kind of document, and one file type must
+    suit all parts.
     """
     first: dict[str, tuple[str, Description]] = {}
     for index, part in enumerate(parts):

@@ -1,7 +1,7 @@
 """Finds questions whose answer the platform knows already. They count as strange proofs
 (docs/editors/service-items.md).
 
-The rule is narrow, because a false fault would keep a valid item from being published. It checks only sections about
+The rule is narrow, because a false positive would keep a valid item from being published. It checks only sections about
 the applicant, and only facts that no field of the form has as its `x-known`.
 """
 

@@ -1,8 +1,8 @@
 """Finds senseless proofs and cycles among the proofs that items ask for (docs/develop/reasons/service-items.md).
 
-Items and papers are the nodes of a graph. An item needs every required document. For a document, any one of its
-accepted papers is enough. A paper can be obtained if somebody outside the catalogue issues it, or if an item issues it
-that can itself be obtained.
+Items and kinds of documents are the nodes of a graph. An item needs every required document. For a document, any one of
+its accepted kinds is enough. A kind of document can be obtained if somebody outside the catalogue issues it, or if an
+item issues it that can itself be obtained.
 
 The obtainable items are the smallest set that follows from these rules. They are found as Horn clauses are solved, in
 linear time (Dowling and Gallier, 1984). Every other item is part of a cycle or depends on one.
@@ -44,7 +44,7 @@ class ProofGraph:
         return paper in self.papers or paper in self.issuers
 
     def needs(self, item: Description) -> Iterator[tuple[int, Sequence[str]]]:
-        """Yield the required documents that only items of the catalogue can provide, each with the papers that are
+        """Yield the required documents that only items of the catalogue can provide, each with the kinds that are
         accepted."""
         for index, document in enumerate(item.get("documents", ())):
             papers = document["proofs"]
@@ -55,7 +55,7 @@ class ProofGraph:
     def blocked(self) -> set[str]:
         """Return the items that nobody can ever obtain.
 
-        Unknown papers count as obtainable, because another check reports them already.
+        Unknown kinds of documents count as obtainable, because another check reports them already.
         """
         waiting: dict[str, list[tuple[str, int]]] = defaultdict(list)
         unmet: dict[str, set[int]] = {}
@@ -78,7 +78,7 @@ class ProofGraph:
     def cycles(self) -> Iterator[list[Node]]:
         """Yield the shortest cycle of each strongly connected component of the graph.
 
-        A cycle is a list of items and papers in turn, without repeating the start.
+        A cycle is a list of items and kinds of documents in turn, without repeating the start.
         """
         blocked = self.blocked()
         if not blocked:
@@ -87,7 +87,7 @@ class ProofGraph:
         import networkx
 
         graph = networkx.DiGraph(self._edges(blocked))
-        # edges only connect items with papers, so a single node is never a cycle
+        # edges only connect items with kinds of documents, so a single node is never a cycle
         components = (
             sorted(component) for component in networkx.strongly_connected_components(graph) if len(component) > 1
         )

@@ -1,4 +1,4 @@
-"""Checks all rules that a published catalogue must meet."""
+"""Validates a catalogue against all rules that it must meet to be published."""
 
 from __future__ import annotations
 
@@ -12,7 +12,8 @@ from services.cases.catalogue.validation.proofs import ProofGraph
 
 
 def faults_of(news: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]] = ()) -> list[Fault]:
-    """Return every fault of a catalogue that consists of new items (`news`) and `others`, which are published already.
+    """Return every error of a catalogue that consists of new items (`new_versions`) and `others`, which are published
+    already.
 
     First each new item is checked by itself. If all are valid, proofs and joint items are checked across the whole
     catalogue, because a new item may break an old one.
@@ -35,7 +36,7 @@ def _faults_together(all_items: list[dict[str, Any]], first: frozenset[str]) -> 
 
 
 def _never_held(descriptions: Sequence[dict[str, Any]]) -> Iterator[Fault]:
-    """Yield a fault for each condition that asks for a certificate which no item issues."""
+    """Yield an error for each condition that asks for a certificate which no item issues."""
     results = (each.get("result", {}) for each in descriptions)
     given = {result["code"] for result in results if result.get("electronic")}
     for description in descriptions:
@@ -48,7 +49,7 @@ def _never_held(descriptions: Sequence[dict[str, Any]]) -> Iterator[Fault]:
 
 
 def _differing(descriptions: Iterable[dict[str, Any]], papers: Papers) -> Iterator[Fault]:
-    """Yield a fault if two items describe the same paper differently."""
+    """Yield an error if two items describe the same kind of document differently."""
     for description in descriptions:
         for code, paper in description.get("papers", {}).items():
             if paper != papers[code]:

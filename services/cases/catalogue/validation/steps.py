@@ -1,4 +1,4 @@
-"""Checks the steps of one item as a graph: every step can be reached from the first, and leads to an end."""
+"""Validates the steps of one item as a graph: every step can be reached from the first, and leads to an end."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ Said = dict[str, str]
 
 
 def faults_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, Said]]:
-    """Yield every fault in the steps of an item, with its place in the item.
+    """Yield every error in the steps of an item, with its JSONPath in the item.
 
     The codes of the steps are unique already. An unknown next step is reported once and ignored in the other checks.
     """

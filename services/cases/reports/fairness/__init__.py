@@ -1,2 +1,2 @@
-"""Who fares worse: whether older people, or people with another identity document than most, are sent back or refused
-more often. Only sums are kept."""
+"""Fairness statistics: whether older people, or people with another identity document than most, are sent back or
+refused more often. Only aggregates are stored."""

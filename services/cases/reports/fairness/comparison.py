@@ -1,5 +1,5 @@
-"""Compares how groups of people fare with the same item. Small counts are hidden, so nobody learns how a few people
-fared (`chassis.domain.small_count_suppression`)."""
+"""Compares the outcomes of groups of people for the same item, with a significance test. Small counts are suppressed,
+so nobody learns how a few people fared (`chassis.domain.small_count_suppression`)."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _ENOUGH: Final = 20
 _APART: Final = 0.1
 """By how much a share has to be larger than that of the others."""
 _CONFIDENCE: Final = 1.96
-"""How many standard deviations larger it has to be, so that the difference is hardly ever chance."""
+"""How many standard deviations larger it has to be, so that the difference is statistically significant."""
 _SLOWER: Final = 1.5
 _MORE_DAYS: Final = 2
 
@@ -64,8 +64,8 @@ def _groups_of(trait: str, values: Mapping[str, Sums]) -> list[dict[str, Any]]:
 
 
 def _worse(sums: Sums, others: Sums) -> list[str]:
-    """Return the names of the figures in which a group does worse than all others. Only figures that are shown are
-    used, not hidden ones."""
+    """Return the names of the measures in which a group does worse than all others. Only values that are shown are
+    used, not suppressed ones."""
     if min(HIDING.shown(each.decided) or 0 for each in (sums, others)) < _ENOUGH:
         return []
     worse = []

@@ -1,4 +1,5 @@
-"""Finds out to which groups of people an applicant belongs, and which of these groups fare worse than the others.
+"""The groups of the fairness statistics: to which of them an applicant belongs, and the sums by which their outcomes
+are compared.
 
 This module uses no clock and no database.
 """

@@ -1,4 +1,4 @@
-"""The entrypoint that counts who fares worse."""
+"""The timer that aggregates the fairness statistics."""
 
 from __future__ import annotations
 

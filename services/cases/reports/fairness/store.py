@@ -1,7 +1,8 @@
-"""Counts who fares worse, after the decisions were published. A case counts once, as it was first decided.
+"""Aggregates the fairness statistics from the decisions that the outbox has published. A case counts once, as it was
+first decided.
 
-No row belongs to a case, and none is read when somebody files or decides. If a setting switches these figures off, the
-sums are deleted.
+No row belongs to a case, and none is read when somebody files or decides. If a setting switches these statistics off,
+the sums are deleted.
 """
 
 from __future__ import annotations
@@ -93,7 +94,7 @@ def count_batch(tx: Transaction) -> bool:
 
 
 def forget(session: Session) -> None:
-    """Delete the sums. If they are wanted again later, all decisions are counted anew."""
+    """Delete the sums. If they are switched on again later, all decisions are counted again."""
     for statement in _FORGET:
         session.execute(statement)
 

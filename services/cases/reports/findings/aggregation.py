@@ -1,8 +1,8 @@
-"""Counts what went wrong with cases.
+"""Aggregates the findings (what went wrong with cases) in batches.
 
 Cases are counted after their events were published, so nobody who files or decides waits for it. Each time, all rows of
 a case are computed again from its whole history. So a case may be counted any number of times, and a transfer or a
-reopening needs no rule here. Cases that are older than these figures are counted in the same way.
+reopening needs no rule here. Cases that are older than these statistics are counted in the same way.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from services.cases.workflow import states
 
 EVENTS_AT_ONCE: Final = 500
 CASES_AT_ONCE: Final = 200
-"""The number of cases in one batch. It is small, so that other calls of the same process do not wait long."""
+"""The number of cases in one batch. It is small, so that other RPCs of the same process do not wait long."""
 
 _TELLING: Final = frozenset(
     (

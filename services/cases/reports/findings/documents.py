@@ -1,4 +1,5 @@
-"""Finds out for which documents the applicant of a case was sent back, and whether staff had had or seen them.
+"""Findings about documents: for which documents the applicant of a case was sent back, and whether staff had had or
+seen them.
 
 This module uses no clock and no database.
 """

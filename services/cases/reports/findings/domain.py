@@ -1,4 +1,4 @@
-"""What can go wrong with a case, and the name of each finding.
+"""The kinds of findings (what can go wrong with a case), and the key that names each finding.
 
 A finding is what went wrong in the same way with several cases of a month: a slow step, a document that was asked for,
 or filings at a counter.
@@ -30,7 +30,8 @@ REGISTER: Final = "register"
 MISSING: Final = "missing"
 NOT_ACCEPTED: Final = "not-accepted"
 ONLY_SEEN: Final = "only-seen"
-"""Staff had seen the document on paper, and kept no file of it. So neither the applicant nor the paper was at fault."""
+"""Staff had seen the document on paper, and kept no file of it. So neither the applicant nor the document was at
+fault."""
 
 _KEY: Final = re.compile(
     rf"(?P<month>(?:19|2[0-9])[0-9]{{2}}-(?:0[1-9]|1[0-2]))\.(?P<kind>{'|'.join(KINDS)})\.(?P<item>[A-Za-z0-9-]{{1,64}})"
@@ -42,7 +43,7 @@ MOST_OF_KEY: Final = 300
 class Key(NamedTuple):
     """The name of a finding. `month` is its first day. `what` depends on the kind, and its parts are separated by dots:
 
-    - `slow`: the step, who was awaited, and the code of the department or register if it was one.
+    - `slow`: the step, who was awaited, and the code of the department or registry if it was one.
     - `document`: the document, and `missing`, `not-accepted` or `only-seen`.
     - `counter`: nothing.
     """

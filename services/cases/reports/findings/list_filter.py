@@ -1,4 +1,4 @@
-"""Selects the cases of one finding in a list: the same rows that its number counts."""
+"""The list filter that selects the cases of one finding: the same rows that its number counts."""
 
 from __future__ import annotations
 

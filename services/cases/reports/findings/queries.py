@@ -1,4 +1,4 @@
-"""What a department should mend: what went wrong in a month with ten cases or more."""
+"""Monthly findings for a department to improve on: what went wrong in a month with ten cases or more."""
 
 from __future__ import annotations
 

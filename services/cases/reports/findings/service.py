@@ -1,4 +1,4 @@
-"""The entrypoints of what went wrong with cases."""
+"""The entrypoints of the monthly findings: their RPC method, and the timer that aggregates them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Finds out from the history of a case how long each step took, and for whom it waited.
+"""Findings about slow steps: replays the history of a case to find out how long each step took, and for whom it waited.
 
 This module uses no clock and no database.
 """
@@ -57,7 +57,7 @@ _PRECEDENCE: Final = (STAFF, DEPARTMENT, REGISTER, APPLICANT)
 class Slow(NamedTuple):
     """A step that took longer than it may, and the day on which it ended.
 
-    `awaited` is the party for which the step waited longest. If that is a department or a register, `whom` is its code.
+    `awaited` is the party for which the step waited longest. If that is a department or a registry, `whom` is its code.
     """
 
     step: str

@@ -1,7 +1,7 @@
-"""The tables of what went wrong with cases.
+"""The tables of findings (what went wrong with cases).
 
 `findings` has a row for each case and thing that went wrong, and one for each other case. `finding_figures` has the
-sums of these rows, so reading them takes the same time however many cases there are. Both change in one transaction.
+totals of these rows, so reading them takes the same time however many cases there are. Both change in one transaction.
 """
 
 from __future__ import annotations
@@ -108,8 +108,8 @@ _SUM = text(
 
 
 def lock_position(session: Session) -> tuple[int, str] | None:
-    """Lock and return the two positions that counting has reached: in the events, and in the older cases. Return None
-    if another replica is counting."""
+    """Lock and return the two cursors that counting has reached: in the events, and in the older cases. Return None if
+    another replica is counting."""
     row = session.execute(_LOCK).one_or_none()
     return None if row is None else (row.position, row.older)
 

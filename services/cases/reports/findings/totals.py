@@ -1,4 +1,4 @@
-"""Reads the sums of what went wrong, all by one statement."""
+"""Reads the monthly totals of findings, all with one statement."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ MONTHS_COMPARED: Final = 12
 """A new version of an item is compared with the one before for this time."""
 
 # `newest` has the last new version of each item, and `counted` the cases that have ended, before and after it. Without
-# `MATERIALIZED`, PostgreSQL reads the figures of a whole year again for each finding
+# `MATERIALIZED`, PostgreSQL reads the totals of a whole year again for each finding
 _FINDINGS: Final = """
     WITH by_days AS (
         SELECT kind, item, what, days, max(version) AS version,
@@ -57,7 +57,7 @@ _FINDINGS: Final = """
         ) AS theirs
     ) AS shares ORDER BY found.count DESC, item, kind, what
 """
-# without any case in a month, there is nothing to compare with. That is not the same as a month without faults
+# without any case in a month, there is nothing to compare with. That is not the same as a month without findings
 _NUMBER: Final = """
     CASE WHEN EXISTS (SELECT FROM finding_figures WHERE month = :{month} AND count > 0{scope})
     THEN sum({month})::integer END

@@ -1,1 +1,1 @@
-"""Statistics about cases for departments: numbers, durations and time limits."""
+"""Statistics about cases for departments: numbers, durations and deadlines."""

@@ -28,7 +28,7 @@ def counts_of(rows: Iterable[Any]) -> dict[str, int]:
 
 
 def times_of(decisions: Collection[Any]) -> dict[str, Any]:
-    """Return for decisions: their number, the shares within each time limit (0 to 1), and the days since the filing.
+    """Return for decisions: their number, the shares within each deadline (0 to 1), and the days since the filing.
 
     Without decisions, all values but the number are None.
     """

@@ -30,7 +30,7 @@ _OF: Final = {
     "item": " AND item = :item",
     "area": " AND EXISTS (SELECT FROM cases WHERE cases.number = evidence.number AND starts_with(region, :area))",
 }
-# evidence with an `origin` came from a certificate or an earlier answer, so no source was asked
+# evidence with an `origin` came from a certificate or an earlier response, so no source was asked
 _FIGURES: Final = """
     SELECT source, paper, GROUPING(source) = 1 AS is_total, {counts}
     FROM evidence WHERE asked_at >= :since AND asked_at < :until AND origin IS NULL{of}
@@ -40,11 +40,11 @@ _FIGURES: Final = """
 
 
 def figures_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the figures of one source (`department`), or of all sources.
+    """Return the statistics of one source (`department`), or of all sources.
 
     `item` and `area` limit them to cases of a service item and of regions. `since` and `until` are the first days of
-    the first and last month. The result has counts and `median_seconds` from request to answer (None without answers).
-    `papers` has the same for each source and kind of paper, those with the most late answers first.
+    the first and last month. The result has counts and `median_seconds` from request to response (None without
+    responses). `papers` has the same for each source and document type, those with the most late responses first.
     """
     conditions = "".join(condition for name, condition in _OF.items() if values[name] is not None)
     period = {"since": start_of(values["since"]), "until": _end_of(values["until"]), "most": MOST_ROWS + 1}

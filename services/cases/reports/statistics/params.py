@@ -1,4 +1,4 @@
-"""Reads whose figures somebody asks for, and for which month."""
+"""Parses the parameters of a request for statistics: the month and the region."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def read_month(value: object, pointer: str) -> date | None:
 
 
 def region_for(actor: Actor, asked: str | None, action: str) -> str | None:
-    """Return the region whose figures the actor gets. Staff of a region's hall get no others."""
+    """Return the region whose statistics the actor gets. Staff of a region's hall get no others."""
     if not actor.region or (asked and is_within(asked, actor.region)):
         return asked
     if asked:

@@ -1,4 +1,4 @@
-"""Statistics about a department's cases for its officers and programs, and about all cases for operators."""
+"""Statistics about a department's cases for its officers and API clients, and about all cases for operators."""
 
 from __future__ import annotations
 
@@ -38,9 +38,9 @@ def get_statistics(
     """Return the statistics of a period.
 
     `since` and `until` are months such as `2026-11`, both included; the default is the last twelve months. `region`
-    includes all places in it. An officer of a region's hall gets the figures of that region only. Raise `NotPermitted`
-    for anybody but officers, programs and operators, and `InvalidInput` for an invalid month or a period that is too
-    long.
+    includes all places in it. An officer of a region's hall gets the statistics of that region only. Raise
+    `NotPermitted` for anybody but officers, API clients and operators, and `InvalidInput` for an invalid month or a
+    period that is too long.
     """
     whose = _department(tx.actor, require_text(department, "/department", 64))
     code = require_text(item, "/item", 64)
@@ -73,7 +73,7 @@ def get_statistics(
 
 
 def _department(actor: Actor, asked: str | None) -> str | None:
-    """Return the department whose figures the actor gets. Operators may choose; others get their own department."""
+    """Return the department whose statistics the actor gets. Operators may choose; others get their own department."""
     if actor.act is not None or actor.mandate is not None:
         raise NotPermitted("get_statistics")
     is_officer = actor.has_role(states.OFFICER) or (roles.is_program(actor) and actor.has_scope("cases"))

@@ -1,10 +1,11 @@
-"""Monthly figures, counted from the history of published events, and the numbers of open cases.
+"""Pre-aggregated monthly statistics (the tables `…_figures`), counted from the history of published events, and the
+numbers of open cases.
 
-All figures are stored as sums, so reading them takes the same time however many cases there are.
+All statistics are stored as sums, so reading them takes the same time however many cases there are.
 
 Events are counted after the relay has published them, in the order of their positions. So people who file or handle
-cases never wait for a lock on these figures. The position is saved in the same transaction as the counts, so a crash
-cannot skip an event or count it twice. Cases that are older than the figures are counted in the same way.
+cases never wait for a lock on these statistics. The position is saved in the same transaction as the counts, so a crash
+cannot skip an event or count it twice. Cases that are older than the statistics are counted in the same way.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from services.cases.workflow.states import OPEN
 
 A_BATCH: Final = 5_000
 REOPENINGS_AT_ONCE: Final = 1_000
-"""How many reopenings are taken out at once. After an upgrade, those of all years wait, and each is looked up in every
+"""How many reopenings are subtracted at once. After an upgrade, those of all years wait, and each is looked up in every
 month of the history. A statement may take 30 s."""
 OPEN_COUNTED_AGAIN: Final = timedelta(seconds=10)
 """How long a count of open cases is used before they are counted again.
@@ -30,9 +31,9 @@ Counting a million open cases takes some hundredths of a second.
 """
 
 KEPT, BEYOND_PROMISED, BEYOND_STATUTORY = 0, 1, 2
-"""The values of `kept`, which says whether a decision kept its time limits.
+"""The values of `kept`, which says whether a decision met its deadlines.
 
-`KEPT` means that it kept both, `BEYOND_PROMISED` and `BEYOND_STATUTORY` that it exceeded this one. 3 means that it
+`KEPT` means that it met both, `BEYOND_PROMISED` and `BEYOND_STATUTORY` that it exceeded this one. 3 means that it
 exceeded both.
 """
 
@@ -54,7 +55,7 @@ _END = text(
     "SELECT max(position) FROM (SELECT position FROM outbox WHERE position > :begin ORDER BY position LIMIT :most) AS b"
 )
 # A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. The days of a decision are counted from the
-# filing, or from the last reopening before it. `kept` says which time limits passed in between.
+# filing, or from the last reopening before it. `kept` says which deadlines passed in between.
 _TOLD: Final = """
     split_part(routing_key, '.', 3) AS department, split_part(routing_key, '.', 4) AS region,
     split_part(routing_key, '.', 6) AS item
@@ -153,7 +154,7 @@ _MOVE = text("UPDATE figures_counted SET position = :end")
 
 
 def count_batch(session: Session) -> int:
-    """Count the next events in the history, and take out the ends of cases that were reopened since. Return how many
+    """Count the next events in the history, and subtract the ends of cases that were reopened since. Return how many
     positions of the history were passed.
 
     0 means that no events are left, or that another replica is counting.
@@ -205,7 +206,7 @@ _COUNT_OPEN = text(
 def count_open(session: Session, now: datetime) -> None:
     """Count the open cases of all departments, unless a replica has just counted them or is counting now.
 
-    A case counts for the department that works on it. `due` is the state of its time limit, as in `clock.due_state`.
+    A case counts for the department that works on it. `due` is the state of its deadline, as in `clock.due_state`.
     """
     if session.execute(_TURN, {"before": now - OPEN_COUNTED_AGAIN}).first() is not None:
         session.execute(_COUNT_OPEN)

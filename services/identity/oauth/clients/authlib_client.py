@@ -1,4 +1,4 @@
-"""The class that gives a registered client the methods that the library Authlib calls. The rules for clients are in
+"""The adapter that gives a registered client the methods of Authlib's `ClientMixin`. The rules for clients are in
 `clients.domain`."""
 
 from __future__ import annotations
@@ -17,8 +17,7 @@ class RegisteredClient(ClientMixin):
         return self.registration.id
 
     def get_default_redirect_uri(self) -> None:
-        """Return None, because every request must name the address to which the browser returns (OpenID Connect Core,
-        section 3.1.2.1)."""
+        """Return None, because every request must name its redirect URI (OpenID Connect Core, section 3.1.2.1)."""
 
     def get_allowed_scope(self, scope: str | None) -> str:
         """Return the scopes that the person is asked to allow. Raise `InvalidScopeError`."""

@@ -1,4 +1,4 @@
-"""Authenticates clients that use a signature instead of a secret (`private_key_jwt`). The signed text is called an
+"""Authenticates clients that use a signature instead of a secret (`private_key_jwt`). The signed JWT is called a client
 assertion.
 
 The rules are in RFC 7523, section 3, and OpenID Connect Core, section 9.
@@ -23,13 +23,13 @@ SKEW = timedelta(seconds=60)
 """How much a client's clock may differ from the clock here."""
 
 # the longest lifetime of an assertion. Common client libraries use up to this. Each assertion must be remembered for as
-# long, so that it works only once
+# long, to prevent replay
 MAX_LIFETIME = timedelta(hours=1)
 MAX_LENGTH, MAX_JTI = 8_000, 200
 
 
 class AssertionInvalid(Exception):
-    """The client's signed assertion is not valid. The sender is not told what is wrong with it."""
+    """The client's signed assertion is not valid. The sender does not learn what is wrong with it."""
 
 
 def claimed_client(assertion: str) -> str | None:
@@ -48,7 +48,7 @@ def claimed_client(assertion: str) -> str | None:
 
 def read_assertion(client: Client, assertion: str, audiences: frozenset[str], now: datetime) -> tuple[str, datetime]:
     """Check the signed assertion with which a client authenticates. Return its id (`jti`), and until when this id must
-    be remembered, so that nobody uses the assertion again. Raise `AssertionInvalid`."""
+    be remembered, to prevent replay. Raise `AssertionInvalid`."""
     if client.jwks is None:
         raise AssertionInvalid
     try:

@@ -19,10 +19,10 @@ from services.identity.oauth.http import ProviderRequest
 
 
 class ClientNotAuthentic(InvalidClientError):
-    """The client could not prove who it is. The answer has the status 401 and the header `WWW-Authenticate`.
+    """The client could not prove who it is. The response has the status 401 and the header `WWW-Authenticate`.
 
     RFC 6749, section 5.2 requires this header only if the client used `Authorization`. We always send it, because every
-    answer with 401 needs it (RFC 9110, section 15.5.2).
+    response with 401 needs it (RFC 9110, section 15.5.2).
     """
 
     status_code = 401

@@ -1,9 +1,8 @@
-"""Checks and reads the public keys that a client has registered, with which its signatures are checked (RFC 7517; RFC
-7591, section 2).
+"""Validates and reads the public keys (JWKS) that a client has registered, with which its signatures are verified (RFC
+7517; RFC 7591, section 2).
 
-The client must send the keys themselves, not an address where they are (`jwks_uri`). If the platform called an address
-that a stranger has chosen, the stranger could reach its network. Also, the client could not authenticate while that
-address does not answer.
+The client must send the keys themselves, not their URL (`jwks_uri`). If the platform fetched a URL that a stranger has
+chosen, the stranger could reach its network (SSRF). Also, the client could not authenticate while that URL is down.
 """
 
 from __future__ import annotations

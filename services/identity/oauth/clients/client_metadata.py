@@ -1,7 +1,7 @@
-"""Reads and writes the description of a client in the form of the standards (client metadata; RFC 7591, section 2;
-OpenID Connect Dynamic Client Registration, section 2).
+"""Parses and serialises client metadata, the standard description of a client (RFC 7591, section 2; OpenID Connect
+Dynamic Client Registration, section 2).
 
-Programs that register themselves can get less than clients that an operator registers: only scopes and grants for
+Clients that register themselves can get less than clients that an operator registers: only scopes and grants for
 signing people in. They always have to ask people for consent.
 """
 
@@ -35,8 +35,8 @@ DEFAULT_SCOPE = "openid profile email"
 """The scopes of a client that registers without naming any. Most libraries request these."""
 
 _EMPTY_SCOPES = frozenset(("address", "phone"))
-"""Scopes of OpenID Connect (Core, section 5.4) for facts that this provider never tells clients. They are removed when
-a client registers."""
+"""Scopes of OpenID Connect (Core, section 5.4) for claims that this provider never discloses. They are removed when a
+client registers."""
 
 GRANTS = (AUTHORIZATION_CODE, REFRESH_TOKEN)
 RESPONSE_TYPES = ("code",)
@@ -49,13 +49,13 @@ _NOT_TAKEN = (
     *("id_token_encrypted_response_alg", "userinfo_encrypted_response_alg", "authorization_signed_response_alg"),
 )
 """Fields of a registration that are refused, because the client would rely on them in vain if they were ignored. For
-`sector_identifier_uri`, the platform would also have to call an address that a stranger has chosen.
+`sector_identifier_uri`, the platform would also have to fetch a URL that a stranger has chosen (SSRF).
 
 All other unknown fields are ignored (RFC 7591, section 2).
 """
 
-# addresses that a client must not register. An address without TLS must be on the person's own machine (RFC 9700,
-# section 4.1.3; RFC 8252, section 7.3). Addresses that begin with `onehall:` belong to the platform's own app
+# URIs that a client must not register. A URI without TLS must be on the person's own machine (RFC 9700, section 4.1.3;
+# RFC 8252, section 7.3). URIs that begin with `onehall:` belong to the platform's own app
 _OPEN_ADDRESS = re.compile(r"http://(?!(?:127\.0\.0\.1|\[::1\]|localhost)(?:[:/?]|\Z))|onehall:")
 
 
@@ -66,8 +66,7 @@ class MetadataInvalid(OAuth2Error):
 
 
 class RedirectUriInvalid(OAuth2Error):
-    """An address in a client's registration, to which browsers return after a sign-in, is wrong (RFC 7591, section
-    3.2.2)."""
+    """A redirect URI in a client's registration is wrong (RFC 7591, section 3.2.2)."""
 
     error = "invalid_redirect_uri"
 
@@ -191,7 +190,7 @@ def _is_strangers_uri(uri: Any) -> bool:
 
 
 def _logout_uri(document: dict[str, Any]) -> str | None:
-    """Return the address at which the client wants to be told that a session has ended, or None (Back-Channel Logout
+    """Return the URI at which the client wants to be notified that a session has ended, or None (Back-Channel Logout
     1.0, section 2.2)."""
     _flag(document, "backchannel_logout_session_required")
     uri: str | None = document.get("backchannel_logout_uri")

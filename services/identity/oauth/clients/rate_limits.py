@@ -1,4 +1,5 @@
-"""Limits how often somebody can guess a client's secret, and how many wrong requests can come from one IP address."""
+"""Rate limits of the OAuth endpoints: how often somebody can guess a client's secret, and how many wrong requests can
+come from one IP address."""
 
 from __future__ import annotations
 
@@ -17,8 +18,8 @@ LIMITED = ("token", "revoke", "par", "device_authorization", "introspect", "regi
 limited."""
 
 _PATIENT = ('"authorization_pending"', '"slow_down"')
-"""Error codes for a device that asks too early whether the person has confirmed the sign-in (RFC 8628, section 3.5).
-They do not count as wrong requests, because the device has to ask again and again."""
+"""Error codes for a device that polls too early whether the person has confirmed the sign-in (RFC 8628, section 3.5).
+They do not count as wrong requests, because the device has to poll."""
 
 _MOST_NAME = 200
 
@@ -42,7 +43,7 @@ class TooManyRequests(OAuth2Error):
 @dataclass(frozen=True, slots=True)
 class ClientLimits:
     """Counts wrong requests, and refuses more when there were too many. For each client, they are counted separately
-    for each IP address. So nobody can lock a client out from another address."""
+    for each IP address. So nobody can lock a client out from another IP address."""
 
     tx: Transaction
 

@@ -1,4 +1,4 @@
-"""Loads and saves the tokens with which programs register themselves as clients, and the registrations that clients
+"""Loads and saves initial access tokens, with which clients register themselves, and the registrations that clients
 change or delete themselves."""
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ def add_initial_access_token(session: Session, token_hash: str, uses: int, expir
 
 
 def lock_initial_access_token(session: Session, token_hash: str, now: datetime) -> bool:
-    """Return whether another program can register with this token. Its row stays locked until the transaction ends, so
+    """Return whether another client can register with this token. Its row stays locked until the transaction ends, so
     that two requests cannot both use it for the last time."""
     token = tables.initial_access_tokens.c
     is_good = (token.token_hash == token_hash, token.uses_left > 0, token.expires_at > now)

@@ -37,9 +37,9 @@ class DemandUnmet(OAuth2Error):
 
 
 def answer_authorization(provider: Provider, url: str, session_secret: str | None, decision: str | None) -> Page:
-    """Answer a client's request to sign a person in. Return the page that the person must see next (`login`, `step_up`,
-    `consent` or `error`), or an answer for the client (`response_modes.answer`). From the page `error`, the browser
-    never goes on to the client."""
+    """Handle an authorization request. Return the page that the person must see next (`login`, `step_up`, `consent` or
+    `error`), or a response for the client (`response_modes.response_page`). From the page `error`, the browser never
+    goes on to the client."""
     brought = ProviderRequest(HttpRequest("GET", url, {}))
     browser = hash_secret(session_secret or "")
     if not pushed_requests.is_pushed(brought):
@@ -87,7 +87,7 @@ def _answer(provider: Provider, asked: AuthorizationRequest, secret_hash: str, d
         if decision != "deny" and not _is_agreed(provider, asked, signed_in, decision):
             return _consent_page(provider, asked, signed_in)
         if asked.limits_login:
-            # the sign-in counts only once. If the same address is opened again later, the person must sign in again
+            # the sign-in counts only once. If the same URL is opened again later, the person must sign in again
             sessions.spend_sign_in(provider.session, secret_hash, asked.request_id)
         if decision == "deny":
             raise AccessDeniedError
@@ -117,7 +117,7 @@ def _is_wanted(provider: Provider, asked: AuthorizationRequest, signed_in: Brows
 def _login_page(provider: Provider, asked: AuthorizationRequest, signed_in: BrowserSession | None) -> Page:
     """Return the sign-in page. If the client does not allow one (`prompt=none`), raise `LoginRequiredError`.
 
-    If somebody is signed in and must do so again, `owner` says which ways can succeed for their account.
+    If somebody is signed in and must do so again, `owner` says which sign-in methods can succeed for their account.
     """
     required = asked.required
     if required.is_silent:
@@ -154,10 +154,10 @@ def _step_up(asked: AuthorizationRequest, signed_in: BrowserSession, decision: s
 def _is_agreed(
     provider: Provider, asked: AuthorizationRequest, signed_in: BrowserSession, decision: str | None
 ) -> bool:
-    """Return whether the person has agreed that the client gets what it asks for. If not, they must see the page that
-    asks them. What they agree to now is saved together with what they agreed to before."""
+    """Return whether the person has consented that the client gets what it asks for. If not, they must see the consent
+    page. What they agree to now is saved together with what they agreed to before."""
     session, subject, client = provider.session, signed_in.account.subject, asked.client
-    # nobody has to agree to the platform's own programs
+    # first-party clients need no consent
     granted = frozenset() if client.first_party else oauth_store.get_consent(session, subject, client.id)
     if not needs_consent(client, asked.required, asked.scopes, granted):
         return True
@@ -182,15 +182,16 @@ def _consent_page(provider: Provider, asked: AuthorizationRequest, signed_in: Br
 
 
 def _told(asked: AuthorizationRequest, error: OAuth2Error) -> OAuth2Error:
-    """Add the client's address and the `state` of its request to the error. With these, the browser can take the error
-    to the client."""
+    """Add the client's redirect URI and the `state` of its request to the error. With these, the browser can take the
+    error to the client."""
     error.redirect_uri, error.state = asked.grant.redirect_uri, asked.request.payload.state
     return error
 
 
 def _refuse(provider: Provider, request: ProviderRequest, error: OAuth2Error) -> Page:
-    """Return the answer to a request that was refused. Normally the browser takes the error to the client. If the
-    client is unknown or its address is wrong, the error is shown to the person instead (RFC 6749, section 4.1.2.1)."""
+    """Return the response to a request that was refused. Normally the browser takes the error to the client. If the
+    client is unknown or its redirect URI is wrong, the error is shown to the person instead (RFC 6749, section
+    4.1.2.1)."""
     if not error.redirect_uri:
         return {"page": "error", "error": error.error, "description": error.get_error_description()}
     told = [pair for pair in error.get_body() if pair[0] != "state"]
@@ -198,8 +199,8 @@ def _refuse(provider: Provider, request: ProviderRequest, error: OAuth2Error) ->
 
 
 def _return(provider: Provider, request: ProviderRequest, redirect_uri: str, answered: list[tuple[str, str]]) -> Page:
-    """Return an answer that the browser takes to the client."""
+    """Return a response that the browser takes to the client."""
     state = request.payload.state
-    # every answer names the provider (`iss`), also an error (RFC 9207, section 2)
+    # every response names the provider (`iss`), also an error (RFC 9207, section 2)
     answered = [*answered, *([("state", state)] if state else []), ("iss", provider.issuer.url)]
     return response_modes.answer(request.payload, redirect_uri, answered)

@@ -1,4 +1,4 @@
-"""Reads and checks a client's request to sign a person in (authorization request), before the person has to do
+"""Parses and validates an authorization request (a client's request to sign a person in), before the person has to do
 anything.
 
 Requests that come with the browser and requests that the client sends directly (pushed requests) are checked in the
@@ -63,14 +63,14 @@ class AuthorizationRequest:
     @property
     def page(self) -> dict[str, str]:
         """What the client has suggested for the pages: a user name that is filled in, and languages. It also contains
-        the address to which the browser returns."""
+        the redirect URI."""
         hints = response_modes.page_hints(self.request.payload, "login_hint", "ui_locales")
         return {"redirect_uri": str(self.grant.redirect_uri)} | hints
 
 
 def read(provider: Provider, request: ProviderRequest, request_id: str) -> AuthorizationRequest:
-    """Read and check a client's request to sign a person in. Raise `OAuth2Error` if it is wrong. If the client's
-    address is valid, the error contains it as `redirect_uri`, so that the client can be told."""
+    """Parse and validate an authorization request. Raise `OAuth2Error` if it is wrong. If the client's redirect URI is
+    valid, the error contains it as `redirect_uri`, so that the client can be notified."""
     request.payload.require_well_formed()
     grant = provider.get_consent_grant(request)
     try:

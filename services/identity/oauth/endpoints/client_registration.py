@@ -1,7 +1,7 @@
-"""Lets programs register themselves as clients (dynamic client registration, RFC 7591), and change their registration
-later (RFC 7592).
+"""Lets clients register themselves (dynamic client registration, RFC 7591), and change their registration later (RFC
+7592).
 
-To register, a program needs a token from an operator (initial access token). It then gets another token, with which it
+To register, a client needs a token from an operator (initial access token). It then gets another token, with which it
 can change its registration. With every change it gets a new one.
 """
 
@@ -38,8 +38,8 @@ _OURS = ("registration_access_token", "registration_client_uri", "client_secret_
 
 
 def register(provider: Provider, request: HttpRequest) -> Answer:
-    """Register a program as a client (RFC 7591, section 3). If the registration is refused, the operator's token can be
-    used again."""
+    """Register a client (RFC 7591, section 3). If the registration is refused, the operator's token can be used
+    again."""
     token_hash = hash_secret(_bearer_token(request))
     if not registration_store.lock_initial_access_token(provider.session, token_hash, provider.now):
         raise InvalidTokenError
@@ -62,8 +62,8 @@ def manage(provider: Provider, request: HttpRequest) -> Answer:
             _retire(provider, client)
             return answer(204, "", [("Cache-Control", "no-store")])
         case _:
-            # each answer must contain the token (RFC 7592, section 3). Only its hash is stored, so return the one from
-            # the request
+            # each response must contain the token (RFC 7592, section 3). Only its hash is stored, so return the one
+            # from the request
             token = {"registration_access_token": _bearer_token(request)}
             return _information(provider, 200, client, token)
 
@@ -99,7 +99,7 @@ def _retire(provider: Provider, client: Client) -> None:
 
 def _with_secrets(client: Client) -> tuple[Client, dict[str, Any]]:
     """Give the client a new token for changing its registration. Also give it a secret if it needs one and has none.
-    Return the client, and what it must be told: the new token and the new secret. The database has only their
+    Return the client, and what it must be sent: the new token and the new secret. The database has only their
     hashes."""
     token = new_secret()
     shown: dict[str, Any] = {"registration_access_token": token}
@@ -126,7 +126,7 @@ def _require_own(provider: Provider, request: HttpRequest) -> Client:
 
 
 def _information(provider: Provider, status: int, client: Client, secrets_shown: dict[str, Any]) -> Answer:
-    """Return the answer that describes the client's registration (RFC 7591, section 3.2.1; RFC 7592, section 3)."""
+    """Return the response that describes the client's registration (RFC 7591, section 3.2.1; RFC 7592, section 3)."""
     where = {"registration_client_uri": f"{provider.issuer.url}{PATH}/{client.id}"}
     return answer(status, metadata_of(client) | where | secrets_shown, default_json_headers)
 
@@ -142,7 +142,7 @@ def _document(request: HttpRequest) -> dict[str, Any]:
     if len(request.body) > MAX_LENGTH:
         raise MetadataInvalid(f"The document is longer than {MAX_LENGTH} characters.")
     try:
-        # some programs write a byte order mark at the beginning, which may be ignored (RFC 8259, section 8.1)
+        # some clients write a byte order mark at the beginning, which may be ignored (RFC 8259, section 8.1)
         document = json.loads(request.body.removeprefix("\ufeff"))
     except (ValueError, RecursionError):
         raise MetadataInvalid("The body must be JSON.") from None

@@ -29,8 +29,8 @@ def answer_device(provider: Provider, session_secret: str | None, user_code: str
     """Return the page that the person must see when they sign in at a device: `login`, `enter` (for the code that the
     device shows), `confirm` or `done`.
 
-    `enter` has a `fault`: None, `unknown`, or `limited` after too many wrong codes. The page does not say whether an
-    unknown code never existed, has expired or was used.
+    `enter` has an error code, `fault`: None, `unknown`, or `limited` after too many wrong codes. The page does not say
+    whether an unknown code never existed, has expired or was used.
     """
     # lock the session before a decision. Whoever ends it then also ends what was allowed in it
     this = (provider.session, hash_secret(session_secret or ""), provider.now)

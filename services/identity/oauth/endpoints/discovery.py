@@ -24,12 +24,12 @@ from services.identity.oauth.pkce import S256Required
 from services.identity.oauth.server import GRANTS
 
 PAGES = {"authorization_endpoint": "/oauth/authorize", "end_session_endpoint": "/oauth/logout"}
-"""The endpoints to which clients send a person's browser. The gateway answers them with pages."""
+"""The endpoints to which clients send a person's browser. The gateway serves them with pages."""
 
 
 def configuration(base_url: str, paths: Mapping[str, str]) -> dict[str, Any]:
-    """Return the description of the provider. `paths` has the paths of the endpoints for programs, by the names that
-    they have in this description."""
+    """Return the description of the provider. `paths` has the paths of the endpoints that clients call, by the names
+    that they have in this description."""
     return {
         "issuer": base_url,
         **{name: f"{base_url}{path}" for name, path in (PAGES | dict(paths)).items()},
@@ -53,7 +53,7 @@ def configuration(base_url: str, paths: Mapping[str, str]) -> dict[str, Any]:
         ],
         "authorization_response_iss_parameter_supported": True,
         "claims_parameter_supported": True,
-        # clients are told when a session ends (Back-Channel Logout 1.0, section 2.1)
+        # clients are notified when a session ends (Back-Channel Logout 1.0, section 2.1)
         "backchannel_logout_supported": True,
         "backchannel_logout_session_supported": True,
         "ui_locales_supported": list(LOCALES),

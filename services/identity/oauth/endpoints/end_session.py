@@ -46,7 +46,7 @@ class EndSessionRequest:
 
 
 def answer_end_session(provider: Provider, parameters: str, secret: str | None, decision: str | None) -> Page:
-    """Answer a client's request to sign a person out. Return the next page: `confirm`, `stayed`, `signed-out`,
+    """Handle a client's request to sign a person out. Return the next page: `confirm`, `stayed`, `signed-out`,
     `redirect` or `error`.
 
     `parameters` are those of the request, form-encoded. `decision` must come from the person themselves, on the page
@@ -80,7 +80,7 @@ def _read(provider: Provider, given: Parameters) -> EndSessionRequest:
     if named is not None and hint is None and client is None:
         # only the unreadable token says who asks. Whoever wants to sign out on a shared computer must still be able to
         uri = None
-    # the client must have registered exactly this address (section 3.1; RFC 9700, section 4.11)
+    # the client must have registered exactly this URI (section 3.1; RFC 9700, section 4.11)
     if uri is not None and (client is None or uri not in client.post_logout_uris):
         raise InvalidRequestError(
             f"The post_logout_redirect_uri {shown_address(uri)} is not registered, or no client is named."
@@ -121,7 +121,7 @@ def _is_meant(provider: Provider, asked: EndSessionRequest, signed_in: BrowserSe
 def _signed_out_page(asked: EndSessionRequest, *, is_sure: bool) -> Page:
     """Return the page after the sign-out. The browser goes to the client only with `is_sure`, which says that the
     request really came from there. Otherwise anybody could have made the link (RP-Initiated Logout 1.0, section 3), so
-    the page only shows the client's address as a link."""
+    the page only shows the client's URI as a link."""
     page = "redirect" if is_sure and asked.location else "signed-out"
     return asked.page | {"page": page, "location": asked.location}
 

@@ -1,9 +1,9 @@
-"""Accepts requests for a sign-in that a client sends directly to the provider (pushed authorization requests, RFC
-9126). The browser then only brings a reference to the request.
+"""Pushed authorization requests (PAR, RFC 9126), which a client sends directly to the provider. The browser then only
+brings a reference to the request.
 
 The browser must come with the reference within 75 seconds. After that, the person has 15 minutes to sign in and agree.
 The reference works until the request is answered. If somebody presses a button of the last page twice, the browser only
-uses the second answer, so the first answer is sent again.
+uses the second response, so the first response is sent again.
 """
 
 from __future__ import annotations
@@ -36,8 +36,8 @@ _CREDENTIALS = ("client_secret", "client_assertion", "client_assertion_type")
 
 class RequestUriInvalid(OAuth2Error):
     """The reference to a request for a sign-in is unknown, expired or already used (OpenID Connect Core, section
-    3.1.2.6). The error is shown to the person, because there is no checked address of the client to which it could be
-    sent."""
+    3.1.2.6). The error is shown to the person, because there is no validated redirect URI of the client to which it
+    could be sent."""
 
     error = "invalid_request_uri"
     description = "The request_uri is unknown, of another client, used, or too old. The client must push its request."
@@ -53,7 +53,7 @@ def push(provider: Provider, http: HttpRequest) -> Answer:
     try:
         authorization_request.read(provider, request, reference)
     except OAuth2Error as error:
-        # the client gets the error in this answer, so there is no address to which a browser must take it
+        # the client gets the error in this response, so there is no redirect URI to which a browser must take it
         error.redirect_uri = error.state = None
         raise
     kept = {name: value for name, value in request.payload.pairs if name not in _CREDENTIALS}
@@ -100,7 +100,7 @@ def spend(provider: Provider, request: ProviderRequest, page: Page, browser: str
     """Invalidate a request that was answered with `page`, also if it was refused. Each reference may be used only once
     (RFC 9126, section 7.3).
 
-    If a person has agreed or refused, `browser` is the hash of their session. Only this browser gets the answer once
+    If a person has agreed or refused, `browser` is the hash of their session. Only this browser gets the response once
     more.
     """
     if browser is None:
@@ -111,8 +111,8 @@ def spend(provider: Provider, request: ProviderRequest, page: Page, browser: str
 
 
 def first_answer(provider: Provider, request: ProviderRequest, browser: str) -> Page | None:
-    """Return the answer that this browser has got a moment ago, or None. It is not repeated if the client has used its
-    code already, because a client that uses a code twice loses its tokens."""
+    """Return the response that this browser has got a moment ago, or None. It is not repeated if the client has used
+    its code already, because a client that uses a code twice loses its tokens."""
     client_id = request.payload.data.get("client_id", "")
     kept = store.get_pushed_answer(provider.session, _hash_of(request), client_id, provider.now)
     if kept is None:

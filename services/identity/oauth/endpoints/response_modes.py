@@ -1,5 +1,5 @@
-"""Decides how the browser takes the provider's answer to a client: in the address, or in a form that it posts (response
-mode).
+"""Response modes: how the browser takes the authorization response to a client, in the query string or in a form that
+it posts.
 
 The rules are in OAuth 2.0 Multiple Response Type Encoding Practices, section 2.1, and OAuth 2.0 Form Post Response
 Mode.
@@ -17,15 +17,15 @@ QUERY, FORM_POST = "query", "form_post"
 MODES = (QUERY, FORM_POST)
 REDIRECT = "redirect"
 TO_CLIENT = (REDIRECT, FORM_POST)
-"""The pages that take an answer to the client."""
+"""The pages that take a response to the client."""
 MAX_HINT = 200
 
 Page = dict[str, Any]
 
 
 def require_served(parameters: OAuth2Payload) -> None:
-    """Raise `InvalidRequestError` if the client asks for an unknown way to get the answer, or for one that does not
-    work with its address. The browser takes this error to the client in the address."""
+    """Raise `InvalidRequestError` if the client asks for an unknown response mode, or for one that does not work with
+    its redirect URI. The browser takes this error to the client in the query string."""
     if parameters.data.get("response_mode", QUERY) not in MODES:
         raise InvalidRequestError(f"The 'response_mode' must be one of: {' '.join(MODES)}.")
     if _is_form_post(parameters) and not str(parameters.redirect_uri).startswith(("https:", "http:")):
@@ -33,9 +33,9 @@ def require_served(parameters: OAuth2Payload) -> None:
 
 
 def answer(parameters: OAuth2Payload, redirect_uri: str, answered: list[tuple[str, str]]) -> Page:
-    """Return the page that takes an answer to the client. Either it is `redirect` and has the `location` to go to. Or
-    it is `form_post` and has the address (`action`) and the `fields` of a form, and the languages that the client
-    prefers (`ui_locales`)."""
+    """Return the page that takes a response to the client. Either it is `redirect` and has the `location` to go to. Or
+    it is `form_post` and has the URL (`action`) and the `fields` of a form, and the languages that the client prefers
+    (`ui_locales`)."""
     if _is_form_post(parameters):
         fields = [list(pair) for pair in answered]
         return {"page": FORM_POST, "action": redirect_uri, "fields": fields} | page_hints(parameters, "ui_locales")
@@ -43,8 +43,8 @@ def answer(parameters: OAuth2Payload, redirect_uri: str, answered: list[tuple[st
 
 
 def with_parameters(uri: str, parameters: Sequence[tuple[str, str]]) -> str:
-    """Return a client's address with parameters behind its own query, which "MUST be retained" (RFC 6749, section
-    3.1.2). It is not written anew, because the client may compare it character by character."""
+    """Return a client's URI with parameters appended to its own query, which "MUST be retained" (RFC 6749, section
+    3.1.2). It is not re-encoded, because the client may compare it character by character."""
     if not parameters:
         return uri
     separator = "" if uri.endswith(("?", "&")) else "&" if "?" in uri else "?"

@@ -1,4 +1,5 @@
-"""Lists the provider's endpoints for programs, and passes each request to the right one."""
+"""The router of the provider: lists the endpoints that clients call directly, and dispatches each request to the right
+one."""
 
 from __future__ import annotations
 
@@ -18,8 +19,8 @@ CACHED = ("Cache-Control", "public, max-age=300")
 
 @dataclass(frozen=True, slots=True)
 class Endpoint:
-    """An endpoint of the provider for programs. `path` is its path on the gateway, and `name` is its name in the
-    discovery document."""
+    """An endpoint of the provider that clients call directly. `path` is its path on the gateway, and `name` is its name
+    in the discovery document."""
 
     methods: tuple[str, ...]
     handle: Callable[[Provider, HttpRequest], Answer]
@@ -80,13 +81,13 @@ ENDPOINTS = {
     "userinfo": Endpoint(("GET", "POST"), _userinfo, "/oauth/userinfo", "userinfo_endpoint"),
     "jwks": Endpoint(("GET", "HEAD"), _jwks, "/oauth/jwks", "jwks_uri"),
 }
-"""The endpoints for programs that the discovery document lists. The gateway calls them by these keys."""
+"""The endpoints that the discovery document lists. The gateway calls them by these keys."""
 
 UNLISTED = {
     "configuration": Endpoint(("GET", "HEAD"), _configuration, "/.well-known/openid-configuration", "-"),
     "registration": Endpoint(("GET", "PUT", "DELETE"), _manage_registration, f"{client_registration.PATH}/-", "-"),
 }
-"""Endpoints that are not in the discovery document. Clients know their addresses from the standard, or from their own
+"""Endpoints that are not in the discovery document. Clients know their URLs from the standard, or from their own
 registration."""
 
 
@@ -100,7 +101,7 @@ def answer_protocol(provider: Provider, endpoint: str, request: HttpRequest) -> 
             limits.require_address()
         answered = called.handle(provider, request)
     except OAuth2Error as error:
-        # Authlib does not answer errors that are raised before it knows which grant or endpoint is called
+        # Authlib does not handle errors that are raised before it knows which grant or endpoint is called
         answered = provider.handle_error_response(request, error)
     if limits is not None:
         limits.count_answer(answered)

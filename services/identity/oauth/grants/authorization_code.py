@@ -109,8 +109,8 @@ class AuthorizationCodeGrant(BaseGrant):
         return Grantee(account, family, code.nonce)
 
     def _join(self, code: AuthorizationCode) -> bool:
-        """Save that the client takes part in the browser session, so that it is told when the session ends. Return
-        False if the person has already signed out. The client gets no tokens then, because nobody would tell it that
+        """Save that the client takes part in the browser session, so that it is notified when the session ends. Return
+        False if the person has already signed out. The client gets no tokens then, because nobody would notify it that
         the session has ended."""
         if code.sid is None:
             return True

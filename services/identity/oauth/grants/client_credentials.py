@@ -1,4 +1,4 @@
-"""Gives a program a token for itself, without a person (client credentials grant, RFC 6749, section 4.4)."""
+"""Gives a machine client a token for itself, without a person (client credentials grant, RFC 6749, section 4.4)."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from services.identity.oauth.tokens import issue_broker_token
 
 
 class ClientCredentialsGrant(BaseGrant):
-    """Issues a token to a program that signs in as itself. A public client cannot do this, because it cannot register
-    for this grant (`clients.domain.require_valid_client`)."""
+    """Issues a token to a client that acts on its own behalf. A public client cannot do this, because it cannot
+    register for this grant (`clients.domain.require_valid_client`)."""
 
     def validate_requested_scope(self) -> None:
-        # if the request names no scopes, the program gets all that it has registered (RFC 6749, section 3.3)
+        # if the request names no scopes, the client gets all that it has registered (RFC 6749, section 3.3)
         registered = self.client.registration.scopes
         asked = words_of(self.request.payload.scope) or list(registered)
         require_within(registered, asked)

@@ -1,5 +1,5 @@
 """Gives tokens to a device, such as a kiosk, when the person has confirmed the sign-in on their phone (device
-authorization grant, RFC 8628, section 3.4). Until then, the device asks again and again."""
+authorization grant, RFC 8628, section 3.4). Until then, the device polls."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The kinds of upstreams. `known` lists them."""
+"""The kinds of upstreams: one adapter for each kind of identity provider. `registry` lists them."""

@@ -124,7 +124,7 @@ class OpenId:
         found = await self._discovered()
         says_issuer = found.get("authorization_response_iss_parameter_supported") is True
         if ("iss" in answer or says_issuer) and answer.get("iss") != self._options.issuer:
-            # the answer belongs to another provider (RFC 9207, section 2.4)
+            # the response belongs to another provider (RFC 9207, section 2.4)
             raise CodeRefused("iss", printable(f"iss: {answer.get('iss')}"))
         if "error" in answer:
             raise _error_of(answer["error"], message_of(answer))
@@ -150,8 +150,8 @@ class OpenId:
             raise
 
     async def sign_out_address(self, session: str | None, back: str) -> str:
-        """Return the address that signs the person out at the provider (RP-Initiated Logout 1.0). If the provider has
-        none, return `back`."""
+        """Return the URL that signs the person out at the provider (RP-Initiated Logout 1.0). If the provider has none,
+        return `back`."""
         address = (await self._discovered()).get("end_session_endpoint")
         if not isinstance(address, str):
             return back
@@ -171,7 +171,7 @@ class OpenId:
             if error.reason == "secret":
                 raise
 
-    # What the provider answers
+    # Requests to the provider
 
     async def _discovered(self) -> dict[str, Any]:
         if self._known is not None and self._now() < self._known[1]:
@@ -185,7 +185,7 @@ class OpenId:
         except NotSignedIn:
             if self._known is None:
                 raise
-            # what was known an hour ago is probably still true
+            # what was cached an hour ago is probably still true
             found = self._known[0]
         self._known = (found, self._now() + _KNOWN_FOR)
         return found
@@ -227,7 +227,7 @@ class OpenId:
         return self._person_of(claims, token, renewal if isinstance(renewal, str) else None)
 
     def _wanted(self) -> list[str]:
-        """Return the claims that we use. Providers may tell any of them only at their userinfo endpoint."""
+        """Return the claims that we use. Providers may send any of them only at their userinfo endpoint."""
         options, scopes = self._options, self._options.scope.split()
         has_levels = any(levels.strip() not in ("", _EVERY) for levels in (options.checked_levels, options.face_levels))
         wanted = [options.name_claim, options.document_claim, options.groups_claim]
@@ -246,7 +246,7 @@ class OpenId:
         else:
             told = _content_of(as_json(status, body))
         subject = told.get("sub")
-        # OpenID Connect Core, section 5.3.4: an answer about somebody else must not be used
+        # OpenID Connect Core, section 5.3.4: a response about somebody else must not be used
         if not isinstance(subject, str) or not subject or claims.get("sub", subject) != subject:
             raise WrongToken("userinfo")
         return openid_claims.merge(told, claims)

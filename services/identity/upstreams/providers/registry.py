@@ -1,4 +1,4 @@
-"""The list of all kinds of upstreams. A new kind is a file beside this one, and a line here."""
+"""The registry of all kinds of upstreams. A new kind is a file beside this one, and a line here."""
 
 from __future__ import annotations
 

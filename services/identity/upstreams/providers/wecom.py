@@ -33,7 +33,7 @@ from services.identity.upstreams.url_validation import Address
 _OWN_APP = "wxwork"
 _OLD_TOKEN: Final = (40014, 41001, 42001)
 _PAGE = 10_000
-"""The most entries on a page of the list. Each entry is a person and one of their departments."""
+"""The maximum number of entries on a page of the list. Each entry is a person and one of their departments."""
 
 _AT_ONCE = 20
 """How many departments or people are asked for at the same time."""

@@ -40,7 +40,7 @@ _GATEWAY_REFUSES: Final = {
     "Clock skew exceeded": "clock",
     "The route_id is forbidden.": "component-not-granted",
 }
-"""What the province's gateway answers with status 401, and what it means. The clocks may differ by 90 seconds."""
+"""What the province's gateway sends with status 401, and what it means. The clocks may differ by 90 seconds."""
 
 _TICKET_REFUSED: Final = ("C-USER-SSO-TICKET-INVALID", "C-USER-SSO-TOKEN-INVALID")
 _NOBODY: Final = "C-USER-SSO-USER-EMPTY"
@@ -89,8 +89,8 @@ class Zheliban:
         self._now = now
 
     async def address_for(self, sign_in: SignIn) -> str:
-        """Return the address of the sign-in page. The address to which it returns is registered there, and `sp` comes
-        back unchanged."""
+        """Return the URL of the sign-in page. The URL to which it returns is registered there, and `sp` comes back
+        unchanged."""
         query = urlencode({"appId": self._options.app_id, "sp": sign_in.state})
         return f"{self._options.portal}/uc/sso/login?{query}"
 
@@ -117,7 +117,7 @@ class Zheliban:
             return
 
     async def sign_out_address(self, session: str | None, back: str) -> str:
-        """Return the address that signs the person out there. It does not lead back here."""
+        """Return the URL that signs the person out there. It does not lead back here."""
         return f"{self._options.portal}/uc/unifiedLogout"
 
     async def _ask_with(self, ticket: str) -> dict[str, Any]:

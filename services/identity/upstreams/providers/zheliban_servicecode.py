@@ -69,7 +69,7 @@ class Servicecode:
         self._now = now
 
     async def address_for(self, sign_in: SignIn) -> str:
-        """Return the address of the sign-in page. `goto` comes back as `sp`."""
+        """Return the URL of the sign-in page. `goto` comes back as `sp`."""
         query = {"action": "ssoLogin", "servicecode": self._options.service_code, "goto": sign_in.state}
         return f"{self._options.portal}/sso/newusp.do?{urlencode(query)}"
 

@@ -35,7 +35,7 @@ from services.identity.upstreams.token_cache import KeptToken
 from services.identity.upstreams.url_validation import Address
 
 _PAGE = 100
-"""The most people on a page of the list."""
+"""The maximum number of people on a page of the list."""
 
 _CODE_REFUSED, _OLD_TOKEN = "240111", "240133"
 _WRONG_SIGNATURE: Final = "OPF-B001-05-16-0009"
@@ -144,7 +144,7 @@ class Zhezhengding:
         return tuple(dict.fromkeys(code for code in found if isinstance(code, str)))
 
     async def _ask(self, method: str, path: str, sent: dict[str, str]) -> dict[str, Any]:
-        """Send a signed request. Return the `content` of the answer."""
+        """Send a signed request. Return the `content` of the response."""
         # the signature covers the parameters in the order of their names
         query = urlencode(sorted(sent.items()))
         url, headers = f"{self._options.api}{path}", self._signed(method, path, query)

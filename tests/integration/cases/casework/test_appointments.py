@@ -1,5 +1,5 @@
-"""A case is suspended for a site visit or a hearing. The applicant is told, and the clock waits for an officer: over a
-real PostgreSQL."""
+"""A case is suspended for a site visit or a hearing. The applicant is notified, and the clock waits for an officer:
+over a real PostgreSQL."""
 
 from datetime import timedelta
 

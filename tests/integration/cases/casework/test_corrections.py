@@ -149,7 +149,7 @@ def test_only_what_was_named_first_is_asked_for_again_and_why(desk):
     assert again["status"] == "correction_requested"
     assert again["answer_by"] > first["answer_by"]
     assert again["due"]["state"] == "stopped"
-    # a new file is needed now, and the former ones do not count
+    # a new file is needed now, and the previous ones do not count
     assert desk.refused(number, desk.actor, "correct") == [("/documents/identity", "document", "anew")]
     assert desk.send(PDF, f"cases/{number}", "whole.pdf").status_code == 201
     assert desk.act(number, desk.actor, "correct")["status"] == "submitted"
@@ -233,7 +233,7 @@ def test_without_an_open_question_a_file_reaches_the_department_at_once(desk):
 
 
 def test_what_was_never_submitted_counts_when_the_ended_case_is_opened_again(desk):
-    """Programs of former releases may upload a document and never submit the answer. The case ends, and the department
+    """Clients of previous releases may upload a document and never submit the answer. The case ends, and the department
     opens it again with what is there."""
     number = desk.file()
     desk.ask(number, PHOTO)

@@ -1,5 +1,5 @@
-"""Limits that the former release has counted are counted again: those that were stored before the upgrade, and those
-that replicas of that release save while it goes on."""
+"""Deadlines that the previous release has calculated are recalculated: those that were stored before the upgrade, and
+those that replicas of that release save during it."""
 
 import uuid
 from dataclasses import replace
@@ -35,7 +35,7 @@ def at(day, hour=10):
 
 
 class Office:
-    """A department during an upgrade. `former` saves a case as the former release does."""
+    """A department during an upgrade. `save_as_previous_release` saves a case as the previous release does."""
 
     def __init__(self, database):
         self.database = database
@@ -131,7 +131,7 @@ def test_what_a_replica_of_the_former_release_saves_is_counted_again(cases_datab
     supplied = office.file()
     office.act(supplied, OFFICER, "accept_provisionally", at(2), **PHOTO)
     office.act(supplied, COUNTER, "supply", at(16), seen=["photo"])
-    # the former release does not start the clock, because it has never stopped it
+    # the previous release does not start the clock, because it has never stopped it
     office.former(supplied, clock_from=None, due_on=THURSDAY)
     assert office.recount(at(16)) == {corrected, provisional, supplied}
     assert [office.due(number) for number in (provisional, supplied)] == [("stopped", None), ("running", "2026-03-19")]

@@ -1,4 +1,5 @@
-"""Staff read that the same number, such as that of an invoice, is in another case. Applicants read nothing of it."""
+"""Duplicate detection: staff see that the same number, such as that of an invoice, is in another case. Applicants see
+nothing of it."""
 
 import secrets
 import uuid
@@ -284,7 +285,7 @@ def test_a_correction_by_a_former_replica_is_read_again(city, invoice):
     corrected, of_former = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
     of_right = city.file(REFUND, invoice_number=right)
     with city.database.transaction() as session:
-        # the former release only saves the form
+        # the previous release only saves the form
         cases.save_form(session, corrected, cases.load_form(session, corrected) | {"invoice_number": right})
     assert city.told(of_former) == []
     city.count_older()

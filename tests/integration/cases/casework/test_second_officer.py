@@ -1,5 +1,5 @@
-"""What an applicant has is taken back by two officers, or by the supervisor: over a real PostgreSQL. One exception is
-for somebody who has just approved by mistake."""
+"""The four-eyes principle, over a real PostgreSQL: what an applicant has is taken back by two officers, or by the
+supervisor. One exception is for somebody who has just approved by mistake."""
 
 from dataclasses import replace
 from datetime import timedelta

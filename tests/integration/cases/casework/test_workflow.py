@@ -1,4 +1,4 @@
-"""The work on a case over a real PostgreSQL: races, versions, what time does, and where nothing is left behind."""
+"""The work on a case over a real PostgreSQL: races, versions, deadlines, and where nothing is left behind."""
 
 import json
 import threading
@@ -147,14 +147,14 @@ def test_what_is_missing_is_listed_with_its_day_and_stays_out_of_the_event(work)
     number = work.submit()
     missing = [{"document": "photo", "text": "blurred"}, {"field": "address"}]
     case = work.act(number, CLERK, "request_correction", note=None, details={"missing": missing, "until": "2026-03-14"})
-    # the 14th is a Saturday, so the limit ends on Monday
+    # the 14th is a Saturday, so the deadline ends on Monday
     assert case["answer_by"] == "2026-03-16"
     assert work.history(number)[-1]["details"] == {"until": "2026-03-16", "missing": missing}
     assert "blurred" not in str(work.outbox(number)[-1])
 
 
 def test_a_reason_is_kept_beside_what_is_missing(work):
-    """Replicas of the former release cannot read a missing thing with a field that they do not know."""
+    """Replicas of the previous release cannot read a missing thing with a field that they do not know."""
     number = work.submit()
     missing = [{"document": "photo", "reason": "unreadable"}, {"field": "address"}]
     work.act(number, CLERK, "request_correction", details={"missing": missing})

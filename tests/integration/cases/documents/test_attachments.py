@@ -162,7 +162,7 @@ def test_an_upload_is_resumed_where_it_stopped(hall):
 @pytest.mark.slow
 def test_a_picture_in_another_format_is_kept_as_one_that_officers_open(hall):
     """Pictures in a form are converted at once, and those of a resumable upload after the check. The original is not
-    kept."""
+    stored."""
     bitmap, draft = picture("BMP", (64, 64)), hall.begin()
     file = hall.send(bitmap, f"drafts/{draft}", "scan.bmp").json()
     made = hall.create(len(bitmap), filename="scan.bmp", document="identity", draft=draft)
@@ -201,7 +201,7 @@ def test_a_photo_that_a_certificate_shows_must_be_whole(hall):
 
 
 def test_a_client_reads_what_it_has_said_of_its_upload(hall):
-    """The answer has the client's metadata in its order and with its blanks, even the part that we do not use."""
+    """The response has the client's metadata in its order and with its blanks, even the part that we do not use."""
     said = [
         f"{key} {base64.b64encode(value.encode()).decode()}" for key, value in (("filename", "租约.pdf"), ("a", "b"))
     ]

@@ -1,5 +1,5 @@
-"""A department's own system hands in files for the documents that the department has, and sends them again if it gets
-no answer. The gateway has a real store, and uses the real commands of `cases`."""
+"""A department's own system hands in files for the documents that the department has, and retries if it gets no
+response. The gateway has a real store, and uses the real commands of `cases`."""
 
 import base64
 import uuid

@@ -257,7 +257,7 @@ def test_who_relies_on_a_source_on_the_last_day_keeps_a_day_for_what_it_does_not
         assert family.file_of()["case"]["status"] == status
 
 
-# Outdated papers
+# Outdated documents
 
 
 def test_after_a_no_the_source_is_asked_and_not_the_drawer(family):

@@ -98,7 +98,7 @@ def told(family):
 
 
 def heard_by_the_hospital(family, known):
-    """Return whether the list that the hospital's own program gets contains this request."""
+    """Return whether the list that the hospital's own client gets contains this request."""
     with family.within(PROGRAM) as tx:
         return known in [each["id"] for each in queries.list_requests(tx, None, 100)["items"]]
 

@@ -95,7 +95,7 @@ def test_somebody_elses_child_is_not_found_by_its_number_alone(hall):
 @pytest.mark.parametrize("status", ["provided", "not-found"])
 def test_nobody_has_the_papers_of_a_child_fetched_that_is_not_theirs(hall, status, fields_allowed):
     """An applicant may have read the certificate's number and the mother's ID number on another person's document. Only
-    the register's answer shows whether the applicant is the father."""
+    the register's response shows whether the applicant is the father."""
     hall.end()
     hall.agree(fields_allowed, "R 2")
     father = with_check_digit("11010119900307001")
@@ -451,7 +451,7 @@ def test_what_the_form_cannot_take_over_changes_nothing(hall):
 
 def kept(hall):
     """Return the results of all comparisons between evidence and form that were saved for the citizen, beginning with
-    the first. They only say which fields differ, and contain no values."""
+    the first. They only record which fields differ, and contain no values."""
     of_citizen = text(
         "SELECT outcomes FROM evidence_checks JOIN evidence ON evidence.id = evidence_checks.evidence"
         " WHERE applicant = :applicant ORDER BY compared_at"

@@ -1,5 +1,5 @@
-"""Evidence is asked for once, over a real PostgreSQL: consent, request, answer, preview, reuse, time limit, and who may
-look at it."""
+"""Evidence is asked for once, over a real PostgreSQL: consent, request, answer, preview, reuse, deadline, and who may
+access it."""
 
 import copy
 import uuid

@@ -1,5 +1,5 @@
-"""The content of evidence is there only while somebody may look at it or it is used. This holds for any order of
-actions."""
+"""Retention: the content of evidence is stored only while somebody may preview it or it is used. This holds for any
+order of actions."""
 
 from contextlib import suppress
 from datetime import timedelta

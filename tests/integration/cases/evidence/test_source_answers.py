@@ -1,4 +1,4 @@
-"""Answers over the bus have the same effect as those over the API. A program whose answer is refused is told, and
+"""Answers over the bus have the same effect as those over the API. A client whose answer is refused is notified, and
 nobody else learns anything."""
 
 import json
@@ -22,7 +22,7 @@ PROVIDED = {"result": "provided", "fields": FIELDS}
 
 
 class Program:
-    """A program of a department that was asked for evidence. It has read the request over the API, and answers it over
+    """A client of a department that was asked for evidence. It has read the request over the API, and answers it over
     the bus."""
 
     department = "civil-affairs"
@@ -46,8 +46,8 @@ class Program:
         return envelope
 
     def hears(self):
-        """Return the events about its request that the program has received. The first one, which is the request
-        itself, is left out."""
+        """Return the events about its request that the client has received. The first one, which is the request itself,
+        is left out."""
         query = text("SELECT body FROM outbox WHERE subject = :id AND sequence > 1 ORDER BY id")
         with self.hall.database.transaction() as session:
             return [json.loads(body) for body in session.execute(query, {"id": self.known}).scalars()]

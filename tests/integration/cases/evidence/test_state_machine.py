@@ -1,6 +1,6 @@
-"""Random lives of evidence: consents, answers of sources that are late, refuse or find nothing, corrections of the
-answers by which they search, withdrawals and submissions. After each step two questions are asked. Does each document
-that is there fit the form as it is now? Can the applicant always go on?"""
+"""Property-based test of the life cycle of evidence: consents, answers of sources that are late, refuse or find
+nothing, corrections of the answers by which they search, withdrawals and submissions. After each step two questions are
+asked. Does each document that is there fit the form as it is now? Can the applicant always go on?"""
 
 from __future__ import annotations
 

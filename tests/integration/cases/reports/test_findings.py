@@ -40,7 +40,8 @@ OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
 
 
 class Office:
-    """A department that no other test uses. Everything happens in one transaction, which is undone after the test."""
+    """A department that no other test uses. Everything happens in one transaction, which is rolled back after the
+    test."""
 
     def __init__(self, session):
         self.session = session

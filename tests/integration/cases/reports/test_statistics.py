@@ -1,4 +1,4 @@
-"""The figures about a department's cases: each event is counted once, and open cases are counted in their present
+"""The statistics of a department's cases: each event is counted once, and open cases are counted in their present
 state."""
 
 import uuid

@@ -29,7 +29,7 @@ OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 
 
 class Case:
-    """A residence permit that a program at a counter has filed and accepted, with all originals seen and no file."""
+    """A residence permit that a client at a counter has filed and accepted, with all originals seen and no file."""
 
     def __init__(self, database):
         self.database = database

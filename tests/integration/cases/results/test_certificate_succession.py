@@ -158,12 +158,12 @@ MENDING = Path("services/cases/migrations/versions/0055_mended_certificates.sql"
 
 
 class NothingStays(Exception):
-    """Raised to undo a transaction."""
+    """Raised to roll back a transaction."""
 
 
 def mended(holder, statement, *numbers):
-    """Bring certificates into the state in which a former release has left them, and run the migration. Return them in
-    the order of their cases. Nothing of this stays, because other tests use the same database."""
+    """Bring certificates into the state in which a previous release has left them, and run the migration. Return them
+    in the order of their cases. Nothing of this stays, because other tests use the same database."""
     who = {"who": holder.citizen.subject}
     with suppress(NothingStays), holder.database.transaction() as session:
         session.execute(text("UPDATE results SET replaced_by = NULL WHERE holder = :who"), who)
@@ -231,7 +231,7 @@ def test_doctor_names_what_an_officer_has_to_look_at(holder, monkeypatch):
         return [each.code for each in manual_repairs.find() if f"{newer} / {older}" in each.values["cases"]]
 
     assert found("SELECT :number") == []
-    # so it was in former releases, which asked nobody
+    # as in previous releases, which asked nobody
     assert found("UPDATE results SET preferred_at = NULL WHERE number = :number") == ["certificates-replaced-late"]
     by_mistake = "UPDATE results SET status = 'revoked', ended_at = now(), end_reason = 'error' WHERE number = :number"
     assert found(by_mistake) == ["certificates-not-restored"]

@@ -1,4 +1,4 @@
-"""Electronic seals on results: what the process that asks for them does with each answer of a seal service. The
+"""Electronic seals on results: what the worker that requests them does with each response of a seal service. The
 database is a real one, and the seal service is that of a local platform, which really signs."""
 
 import asyncio
@@ -81,7 +81,7 @@ class City(Office):
         return number
 
     async def answer(self, call):
-        """Answer a call of the process, which makes it over HTTP."""
+        """Handle an RPC of the process, which makes it over HTTP."""
         if call.name in self.unreachable:
             raise ServiceUnavailable("cases")
         return self.within(getattr(official_seals, call.method), *call.args, actor=call.actor)
@@ -133,14 +133,14 @@ def test_a_result_is_sealed_when_its_approval_can_no_longer_be_undone_alone(city
     assert city.state(number) == {"state": "sealed", "media_type": PDF, "fault": None}
     (made,) = city.service.sealed.values()
     assert city.sealed(number) == made
-    # the document that was sent is not kept beside the sealed one
+    # the document that was sent is not stored beside the sealed one
     assert city.store.read(city.row(number).id, ASKED) is None
 
 
 def test_the_first_download_lets_the_document_be_sealed_at_once(city):
     number = city.approve()
     for _ in range(40):
-        # whoever waits may ask often
+        # whoever waits may poll often
         found = city.within(official_seals.download_sealed, KEYS, number, None, actor=city.citizen)
         assert found["sealed"] is None
     city.seal()
@@ -290,7 +290,7 @@ def test_the_first_stored_document_stays_if_the_service_answers_twice(city):
     first = []
 
     class Slow(http_service.HttpSealService):
-        """While this answer is on its way, another process gets one, too."""
+        """While this response is in flight, another process gets one, too."""
 
         async def seal(self, document):
             answer = await super().seal(document)
@@ -365,7 +365,7 @@ def test_a_result_that_is_revoked_while_it_is_sealed_loses_that_seal(city):
     city.download(number)
 
     class Slow(http_service.HttpSealService):
-        """While this service makes the seal, the result is revoked, and another process looks for work."""
+        """While this service makes the seal, the result is revoked, and another process polls for work."""
 
         async def seal(self, document):
             city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
@@ -389,7 +389,7 @@ def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, c
     former, (result, content) = city.row(number), city.newest(number)
 
     class Slow(http_service.HttpSealService):
-        """While this service makes the seal, the result changes. Then another process looks for work."""
+        """While this service makes the seal, the result changes. Then another process polls for work."""
 
         async def seal(self, document):
             if change == "revoked":

@@ -1,6 +1,6 @@
-"""A model of random lives with permits. Whatever is filed, approved, taken back and reviewed, in any order: everybody
-has the latest permit that was granted and not taken back, and for all days that it was granted for. No officer takes
-anything from them alone, and no valid permit rests on a declaration that was found untrue."""
+"""A model-based test of the life cycle of permits. Whatever is filed, approved, taken back and reviewed, in any order:
+everybody has the latest permit that was granted and not taken back, and for all days that it was granted for. No
+officer takes anything from them alone, and no valid permit rests on a declaration that was found untrue."""
 
 from contextlib import suppress
 from datetime import date, timedelta

@@ -1,5 +1,5 @@
-"""What was claimed a short time ago is remembered by the connection that has claimed it, and in the database. Both
-remember only what was committed."""
+"""Deduplication: recent claims are cached by the connection that made them, and stored in the database. Both keep only
+what was committed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""When a key changes, all sealed values are sealed again. No column of any database is forgotten."""
+"""Key rotation: all encrypted values are re-encrypted. No column of any database is forgotten."""
 
 from __future__ import annotations
 
@@ -136,8 +136,8 @@ def seal_by(purpose: str, key: str, other: str | None = None) -> Seal:
 
 
 def require_change(database, columns, seal_by):
-    """Check that a new key can replace the old one in these columns, and that this can be undone. `seal_by` is a
-    function that returns the object that encrypts, for a purpose and two keys."""
+    """Check that a new key can replace the old one in these columns, and that this can be undone. `cipher_for` is a
+    function that returns the cipher for a purpose and two keys."""
     for column in columns:
         sealed = how_many_open(database, column, seal_by(column.purpose, COOKIE_KEY, None))
         assert sealed, f"no row with {column.name} was made here: make one"

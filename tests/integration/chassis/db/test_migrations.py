@@ -85,8 +85,8 @@ class Killed(Exception):
 def test_a_migration_goes_on_wherever_it_was_interrupted(
     service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The statements before an index is built are already committed then, and run again at the next try. Each index is
-    interrupted twice: before it is built, and when it is there."""
+    """The statements before an index is built are already committed then, and run again at the next attempt. Each index
+    is interrupted twice: before it is built, and when it is there."""
     build, steps = tables.build_index, set()
 
     def build_or_die(op: tables.Operations, name: str, definition: str) -> None:

@@ -1,4 +1,4 @@
-"""A program that waits for notifications listens at the server that can be written to."""
+"""A process that waits for PostgreSQL notifications (LISTEN/NOTIFY) listens at the writable server."""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ def limits_of_three_at_once(database: Database) -> list[dict[str, str]]:
 
 
 def test_every_transaction_has_its_limits(pooled: Database, mode: str, cases_database: Database) -> None:
-    """In transaction mode, the limits are settings of the role. A session could not keep them, because the next
+    """In transaction mode, the timeouts are settings of the role. A session could not keep them, because the next
     transaction may get another session."""
     role = urlsplit(pooled.url).username
     changes = [f"ALTER ROLE {role} SET {name} = '{value}'" for name, value in LIMITS.items()]

@@ -1,4 +1,5 @@
-"""A transaction is still complete or undone as a whole, although some of its statements are sent together."""
+"""Pipelining: a transaction is still committed or rolled back as a whole, although some of its statements are sent
+together."""
 
 from __future__ import annotations
 
@@ -189,6 +190,6 @@ def test_a_prepared_statement_fails_in_the_savepoint_that_it_belongs_to(database
 
 
 def test_nothing_listens_to_every_statement(database):
-    """A single listener of SQLAlchemy's events for connections makes each transaction a quarter dearer."""
+    """A single listener of SQLAlchemy's events for connections makes each transaction a quarter slower."""
     # the class has such a mark, too, if another test has listened to all engines
     assert "_has_events" not in vars(database._engine)

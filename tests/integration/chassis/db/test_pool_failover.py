@@ -1,5 +1,5 @@
-"""A pool whose database is read-only for a while. It can still read, and writes again as soon as the database allows
-it."""
+"""Failover: a connection pool whose database is read-only for a while. It can still read, and writes again as soon as
+the database allows it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Statements that are planned once, on a pool of one connection."""
+"""Prepared statements, which are planned once, on a pool of one connection."""
 
 from __future__ import annotations
 

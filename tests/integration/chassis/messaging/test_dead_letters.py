@@ -114,7 +114,7 @@ def test_a_queue_that_its_relay_has_not_made_yet_holds_none(connection):
 
 def test_a_relay_reads_dead_letters_and_leaves_them(connection, bury):
     class Positions(list):
-        """Takes the place of the relay's store, which finds events in the history."""
+        """A fake of the relay's store, which finds events in the history."""
 
         def positions_of(self, letters):
             self.extend(letters)

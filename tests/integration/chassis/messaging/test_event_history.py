@@ -1,4 +1,5 @@
-"""The outbox keeps the events of each month and drops old months. This never blocks anybody who writes."""
+"""Retention of the event history: the outbox has a partition for each month, and drops old ones. This never blocks
+anybody who writes."""
 
 import uuid
 from contextlib import closing, contextmanager
@@ -131,7 +132,7 @@ def test_a_month_is_made_while_a_transaction_that_filed_is_open(servers, cursor)
 
 @contextmanager
 def writing(servers):
-    """Keep a transaction open during the block. It has added an event to the outbox, and is undone at the end."""
+    """Keep a transaction open during the block. It has added an event to the outbox, and is rolled back at the end."""
     with closing(psycopg2.connect(servers.environment["ONEHALL_RATING_DATABASE_URL"])) as connection:
         file(connection.cursor(), this_month())
         yield

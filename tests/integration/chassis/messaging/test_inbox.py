@@ -1,4 +1,5 @@
-"""Each event has one effect, and the effects for a subject come in order, however the events are delivered."""
+"""The idempotent inbox: each event has one effect, and the effects for a subject come in order, however the events are
+delivered."""
 
 import random
 import uuid

@@ -1,5 +1,5 @@
-"""Properties of the inbox: each case keeps its order, and each event has one effect. This holds for concurrent
-commands, ten workers in two replicas, and every mishap.
+"""Property-based tests of the idempotent inbox: each case keeps its order, and each event has one effect. This holds
+for concurrent commands, ten workers in two replicas, and every failure.
 
 The database is real. The bus behaves as badly as `chassis.runtime.event_handlers` and a broker may: events come in any
 order and more than once. Handlers fail, so there are retries and dead letters. Processes die before the commit, after

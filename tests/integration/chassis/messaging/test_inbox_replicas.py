@@ -28,8 +28,8 @@ from tests.support.servers.processes import SLOW, kill, wait_until
 pytestmark = pytest.mark.slow
 
 LENGTH, BAD = 4, 2
-"""How many events each case has, and the number of the event that cannot be handled in some of the cases until a fault
-is repaired."""
+"""How many events each case has, and the number of the event that cannot be handled in some of the cases until an error
+is fixed."""
 
 
 @dataclass

@@ -1,4 +1,4 @@
-"""The relay puts dead letters back, drops them, or sends one event, as the owner of a subscription has asked."""
+"""The relay redrives dead letters, drops them, or sends one event, as the owner of a subscription has requested."""
 
 import uuid
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""The relay sends the history again: to new subscriptions, to lost queues, and if somebody asks for it."""
+"""Event replay: the relay resends the history to new subscriptions, to lost queues, and on request."""
 
 import json
 from contextlib import closing
@@ -52,7 +52,7 @@ def positions_of(subscription, count):
 
 def require_in_order(subscription):
     """Check that the subscription has received the events of each case in their order. Duplicates are ignored, because
-    programs recognise them by their ids."""
+    consumers recognise them by their ids."""
     sequences = {}
     seen = set()
     for envelope in subscription.received:
@@ -190,8 +190,8 @@ SENT_BY_FORMER = text(
     WHERE queue = :queue
     """
 )
-"""The SQL statement that leaves the database as the former version of the relay did. All events are published, and the
-relay has noted that the queue is empty because all of them were handled."""
+"""The SQL statement that leaves the database as the previous version of the relay did. All events are published, and
+the relay has noted that the queue is empty because all of them were handled."""
 
 
 def unheard(database):
@@ -320,7 +320,7 @@ def test_a_queue_of_an_earlier_version_is_made_anew_with_everything_that_was_not
     channel.queue_declare(subscription.queue.name, durable=True, arguments=earlier)
     live_at = subscription.live_at()
     with running(RELAY, servers.environment):
-        # a program that reads a queue while it is deleted loses its channel, or even its connection
+        # a client that reads a queue while it is deleted loses its channel, or even its connection
         wait_until("it is live anew", lambda: subscription.live_at() > live_at)
         wait_until("nothing is lost", lambda: set(subscription.take()) >= set(filed))
         filed += subscription.file(5)

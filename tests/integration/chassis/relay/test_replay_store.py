@@ -87,7 +87,7 @@ def test_the_largest_filter_is_as_quick_as_a_small_one(let_through):
 
 
 def test_a_services_queue_has_one_filter_and_its_database_is_not_asked():
-    """Most databases have no table of former filters."""
+    """Most databases have no table of previous filters."""
     queue, filters = topology.service_queue("notify", "identity"), FormerFilters(cursor=None)
     for judge in (filters.judge_at(queue, 1), filters.judge_when(queue, datetime.now(UTC))):
         assert judge.patterns == queue.patterns

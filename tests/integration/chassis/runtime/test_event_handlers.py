@@ -1,4 +1,4 @@
-"""Events that fail are tried again with growing delays, and then become dead letters. Other events are not affected."""
+"""Events that fail are retried with backoff, and then become dead letters. Other events are not affected."""
 
 import functools
 import struct

@@ -1,4 +1,5 @@
-"""An event that crashes its readers each time. Only this event comes near the limit of deliveries, whoever reads it."""
+"""Poison messages: an event that crashes its consumer each time. Only this event comes near the delivery limit, whoever
+consumes it."""
 
 import signal
 import sys
@@ -26,7 +27,7 @@ MANY = topology.DELIVERY_LIMIT // 2
 
 @pytest.fixture
 def deliver(amqp_uri):
-    """A function that reads all events of a queue several times and never acknowledges them, as a program does that
+    """A function that reads all events of a queue several times and never acknowledges them, as a consumer does that
     crashes each time. It returns how often each event had been delivered before the last time."""
 
     def deliver(queue: str, count: int, times: int) -> list[int]:
@@ -97,6 +98,6 @@ def test_a_service_takes_no_other_one_beside_it(servers, amqp_uri, deliver, tmp_
 
 
 def broker_has(channel, queue: str) -> tuple[int, int]:
-    """Return how many messages wait in the queue, and how many programs read it."""
+    """Return how many messages wait in the queue, and how many consumers it has."""
     found = channel.queue_declare(queue, passive=True).method
     return found.message_count, found.consumer_count

@@ -1,4 +1,4 @@
-"""Calls over the broker. They use the same service as `test_event_handlers.py`."""
+"""RPCs over the broker. They use the same service as `test_event_handlers.py`."""
 
 import asyncio
 import contextlib
@@ -55,8 +55,7 @@ def test_a_result_that_the_broker_would_not_take_is_an_error_and_holds_up_nobody
 
 @pytest.mark.slow
 def test_a_service_that_begins_to_read_anew_loses_no_call(amqp_uri, rating):
-    """A service begins to read its queue anew after a silence, because the broker may have another queue for it by
-    then."""
+    """A service restarts its consumer after a silence, because the broker may have another queue for it by then."""
 
     async def call() -> None:
         async with connected(amqp_uri) as client:

@@ -1,4 +1,4 @@
-"""Webhooks share the few requests that can run at the same time, even if some endpoints are very slow."""
+"""Concurrency limits: webhooks share the few request slots, even if some endpoints are very slow."""
 
 import uuid
 from collections import Counter
@@ -29,6 +29,6 @@ def test_an_owner_with_many_slow_endpoints_leaves_places_for_others(webhook_sett
         assert max(Counter(delivery.subscription for delivery in under_way).values()) <= MOST_EACH
         due = store.turn([arrive(quick)], [], under_way, MOST_CONNECTIONS, MOST_EACH, now).due
         assert [delivery.subscription for delivery in due] == [quick.subscription]
-        # when one of the owner's requests ends, its place is free for the same owner
+        # when one of the owner's requests ends, its slot is free for the same owner
         due = store.turn([], [], under_way[1:], MOST_CONNECTIONS, MOST_EACH, now).due
         assert Counter(delivery.subscription == quick.subscription for delivery in due) == {True: 1, False: 1}

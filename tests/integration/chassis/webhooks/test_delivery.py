@@ -1,5 +1,5 @@
-"""Webhooks, from a subscription's queue to an endpoint: events are signed, sent in the order of each case, and tried
-again. Each has one effect."""
+"""Webhooks, from a subscription's queue to an endpoint: events are signed, sent in the order of each case, and retried.
+Each has one effect."""
 
 import threading
 import uuid

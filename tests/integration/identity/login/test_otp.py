@@ -1,4 +1,4 @@
-"""One-time codes: how they are issued, checked and counted. Only the program that sends them can read them."""
+"""One-time codes (OTP): how they are issued, checked and counted. Only the client that sends them can read them."""
 
 from __future__ import annotations
 

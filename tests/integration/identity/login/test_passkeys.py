@@ -115,7 +115,7 @@ def test_a_passkey_alone_signs_in_with_two_factors(owner):
 
 
 def test_the_answer_this_was_not_me_does_not_fail_because_somebody_signs_in(owner, monkeypatch):
-    """A sign-in with a passkey and the answer lock the same rows, and neither waits for what the other one has."""
+    """A sign-in with a passkey and the dispute lock the same rows, and neither waits for what the other one has."""
     notice = owner.in_transaction(note_change, owner.account.subject, "new-device")
     begun, opening, own = owner.begin(), by_passkey.open_session, owner.driver.session
     answers = []
@@ -158,7 +158,7 @@ def test_what_is_asked_of_the_authenticator(owner, other):
     assert [each["id"] for each in of_owner["allowCredentials"]] == [owner.kept[0].id]
 
 
-# Answers that are not right
+# Invalid assertions
 
 NOT_RIGHT = {
     "another site's page": {"origin": "https://hall.example.evil.example"},
@@ -379,7 +379,7 @@ def test_adding_and_removing_one_needs_a_sign_in_of_just_now_with_two_factors(dr
     owner.sign_in()
     begun = owner.begin_adding()
     owner.driver.after(minutes=16)
-    # the sign-in may also become too old between the challenge and the answer
+    # the sign-in may also become too old between the challenge and the response
     with pytest.raises(SignInTooOld):
         owner.add()
     with pytest.raises(SignInTooOld):

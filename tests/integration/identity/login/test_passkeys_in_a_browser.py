@@ -1,4 +1,4 @@
-"""Second factors in Chromium: passkeys of its virtual authenticator, an app, and the pages for everybody."""
+"""Second factors in Chromium: passkeys of its virtual authenticator, an app, and the accessibility of the pages."""
 
 import pyotp
 import pytest

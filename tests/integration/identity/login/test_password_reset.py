@@ -1,4 +1,4 @@
-"""People get back into their accounts, and nobody else gets in."""
+"""Password reset and account recovery: people get back into their accounts, and nobody else gets in."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One session for all clients: what it is called, what lasts as long as it does, and what ends with it."""
+"""Single sign-on: the id (`sid`) of a session, what lasts as long as it does, and what ends with it."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def rows(driver, table):
         return transaction.execute(select(table).where(table.c.subject == driver.account.subject)).all()
 
 
-# The name of a session
+# The session id
 
 
 def test_a_session_has_one_name_at_every_client_that_is_not_its_secret(driver):
@@ -106,7 +106,7 @@ def test_who_signs_in_again_goes_on_in_the_same_session_under_another_secret(dri
 
 @pytest.mark.attack("session fixation")
 def test_the_secret_from_before_a_sign_in_opens_nothing(driver):
-    """Session fixation: an attacker who has set or read the former secret gets nothing."""
+    """Session fixation: an attacker who has set or read the previous secret gets nothing."""
     before = driver.session
     driver.sign_in(driver.account)
     driver.session = before

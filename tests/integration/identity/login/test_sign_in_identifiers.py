@@ -86,7 +86,7 @@ def test_guesses_count_for_the_account_whatever_its_name(driver, citizen):
 
 
 def test_guesses_at_nobody_count_for_what_was_typed(driver):
-    """Tries are also limited for a number that nobody has. A missing limit would reveal this."""
+    """Attempts are also rate limited for a number that nobody has. A missing limit would reveal this."""
     phone = new_phone()
     for _ in range(SIGN_IN_ACCOUNT.burst):
         assert not is_let(driver, phone.removeprefix("+86"), "wrong")

@@ -1,4 +1,4 @@
-"""The second step of a sign-in: each second factor, and each way to avoid this step."""
+"""Two-factor authentication, the second step of a sign-in: each second factor, and each way to avoid this step."""
 
 import base64
 import os

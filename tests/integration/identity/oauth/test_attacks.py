@@ -23,7 +23,7 @@ def error_of(reply: Any) -> str:
     return str(reply.json["error"])
 
 
-# PKCE downgrade (RFC 7636, RFC 9700 section 2.1.1): the challenge is in the address, where others may read it
+# PKCE downgrade (RFC 7636, RFC 9700 section 2.1.1): the challenge is in the URL, where others may read it
 
 
 @pytest.mark.attack("PKCE is turned down to `plain`")
@@ -102,7 +102,7 @@ def test_a_code_is_redeemed_with_the_very_address_that_it_went_to(signed_in, tri
     assert error_of(signed_in.exchange("rp-test", signed_in.code("rp-test"), redirect_uri=uri)) == "invalid_grant"
 
 
-# Mix-up (RFC 9207): every answer names its issuer, errors included, whichever way the answer is sent
+# Mix-up (RFC 9207): every response names its issuer, errors included, whichever way the response is sent
 
 
 @pytest.mark.attack("issuers are mixed up")
@@ -155,7 +155,7 @@ def test_an_address_that_guesses_is_stopped(driver, form):
         request_context.address.reset(token)
 
 
-# Enumeration: answers and work are the same whether an account exists or not
+# Enumeration: responses and work are the same whether an account exists or not
 
 
 @pytest.mark.attack("by asking for a one-time code")

@@ -159,7 +159,7 @@ def test_a_demanded_login_is_shown_once_for_each_request(driver, demand):
 @pytest.mark.parametrize("demand", [{"prompt": "login"}, {"prompt": "select_account"}, {"max_age": "0"}])
 def test_a_request_that_was_seen_before_takes_no_sign_in_for_another(driver, demand):
     url = driver.url("web", **demand)
-    # everybody who has the address can open it, without a session and as often as they like
+    # everybody who has the URL can open it, without a session and as often as they like
     assert driver.open(url) == login_page("web")
     driver.after(seconds=20)
     account = driver.register()

@@ -1,5 +1,5 @@
-"""When a session ends, clients are told (OpenID Connect Back-Channel Logout 1.0): what the notice says, and how often
-it is tried."""
+"""When a session ends, clients are notified (OpenID Connect Back-Channel Logout 1.0): what the logout token contains,
+and how often it is retried."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ URI = "https://rp.example/logout?x=y"
 
 
 class Recorder:
-    """Takes the place of all clients that get notices. It records the notices, and gives the answers that a test has
-    set."""
+    """Takes the place of all clients that get notices. It records the notices, and returns the responses that a test
+    has set."""
 
     def __init__(self, **answers):
         self.answers = answers
@@ -78,7 +78,7 @@ def waiting(driver, client):
         return transaction.execute(found).all()
 
 
-# What a notice says
+# The logout token
 
 
 @pytest.mark.parametrize("fields", [{}, {"id_token_alg": "ES256"}, {"subject_type": "pairwise"}])
@@ -180,7 +180,7 @@ def test_a_client_that_is_disabled_hears_nothing(driver):
     assert sender.of(client.id) == []
 
 
-# How often a notice is tried
+# Retries
 
 
 @pytest.mark.parametrize("status", [200, 204])
@@ -281,7 +281,7 @@ def test_a_client_that_does_not_answer_leaves_places_to_others(driver):
     assert len(sender.of(quick.id)) == 1
 
 
-# To which addresses notices may go
+# To which URLs notices may go
 
 
 @pytest.mark.attack("a sign-out notice is sent into our own network")
@@ -289,7 +289,7 @@ def test_a_client_that_does_not_answer_leaves_places_to_others(driver):
     "uri", ["https://127.0.0.1:9443/out", "http://127.0.0.1:9443/out", "https://localhost:9443/out"]
 )
 def test_nobody_reaches_our_own_network_by_it(driver, uri):
-    """SSRF: notices are checked like webhooks, by the address that the name has when the notice is sent."""
+    """SSRF: notices are checked like webhooks, by the IP address that the host resolves to when the notice is sent."""
     client = driver.add_client(backchannel_logout_uri=uri).id
     driver.tokens(client)
     sign_out(driver)

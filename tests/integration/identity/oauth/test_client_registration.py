@@ -273,7 +273,7 @@ def test_a_document_may_begin_with_a_byte_order_mark(driver):
 
 @pytest.mark.parametrize("method", ["client_secret_basic", "client_secret_post", "none", None])
 def test_an_address_of_keys_is_ignored_where_none_is_needed(driver, method):
-    # no server listens at this address, and the provider does not ask it
+    # no server listens at this URL, and the provider does not fetch it
     client = registered(driver, jwks_uri="https://rp.example/jwks", token_endpoint_auth_method=method)
     assert "jwks_uri" not in client
 

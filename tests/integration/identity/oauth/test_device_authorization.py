@@ -158,7 +158,7 @@ def test_who_guesses_codes_is_stopped_even_before_a_right_one(driver, device):
     faults = [driver.answer_device(WRONG)["fault"] for _ in range(MOST_WRONG + 1)]
     assert faults == ["unknown"] * MOST_WRONG + ["limited"]
     assert driver.answer_device(device["user_code"], "allow")["fault"] == "limited"
-    # another person is not affected by this limit, and it ends after a while
+    # another person is not affected by this rate limit, and it ends after a while
     driver.sign_in(driver.register())
     assert driver.answer_device(device["user_code"])["page"] == "confirm"
 

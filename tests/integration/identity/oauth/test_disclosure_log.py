@@ -1,4 +1,4 @@
-"""If a program of others reads a person's profile, the access log has one entry for each session, and another one if
+"""If a third-party client reads a person's profile, the access log has one entry for each session, and another one if
 the profile has changed."""
 
 from __future__ import annotations

@@ -81,8 +81,8 @@ def endpoints_of(document):
 
 
 def is_accepted(driver, **changes):
-    """Return whether the provider supports an authorization request with these parameters. If not, it must tell the
-    client which one it does not support."""
+    """Return whether the provider supports an authorization request with these parameters. If not, it must report to
+    the client which one it does not support."""
     page = driver.authorize("rp-test", **changes)
     if page["page"] in ("login", "consent"):
         return True
@@ -120,7 +120,7 @@ def test_the_gateway_serves_every_endpoint(document):
 def test_every_endpoint_that_the_gateway_serves_is_said(document):
     said = {url.removeprefix(BASE) for url in endpoints_of(document).values()}
     served = {route.path for route in oauth_endpoints.router.routes if route.path.startswith("/oauth/")}
-    # each client gets this address when it registers
+    # each client gets this URL when it registers
     assert served - said == {"/oauth/register/{client_id}"}
 
 
@@ -247,7 +247,7 @@ def test_scopes(driver, document):
     assert driver.tokens("web", scope="openid root")["scope"] == "openid"
 
 
-# What is told about a person
+# Claims about a person
 
 
 def test_claims(driver, document):

@@ -1,4 +1,4 @@
-"""Tokens that are bound to a key (RFC 9449), at the provider's own endpoints."""
+"""DPoP: tokens that are bound to a key (RFC 9449), at the provider's own endpoints."""
 
 from __future__ import annotations
 

@@ -186,7 +186,7 @@ def test_a_token_of_another_client_is_an_error(driver, client):
     hint = hint_of(driver, "rp-test")
     page = driver.end_session(id_token_hint=hint, client_id=client, post_logout_redirect_uri=BACK)
     assert page["page"] == "error"
-    # it does not lead to the other client's address either
+    # it does not lead to the other client's URI either
     assert driver.end_session(id_token_hint=hint, post_logout_redirect_uri=BACK)["page"] == "error"
     assert is_signed_in(driver)
 
@@ -202,7 +202,7 @@ def raw(driver, encoded):
         return answer_end_session(provider, encoded, driver.session, None)
 
 
-# No redirect to other addresses
+# No open redirect
 
 
 @pytest.mark.attack("open redirect after the sign-out")

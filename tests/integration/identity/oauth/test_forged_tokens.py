@@ -1,5 +1,5 @@
-"""Forged access tokens, which the provider accepts at none of its endpoints. `tests/unit/gateway/auth/test_tokens.py` has the same for the
-gateway."""
+"""Forged access tokens, which the provider accepts at none of its endpoints. `tests/unit/gateway/auth/test_tokens.py`
+has the same for the gateway."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Introspection: which clients are told whether a token is valid, and what else they learn. Also how ID tokens and
+"""Introspection: which clients may learn whether a token is valid, and what else they get. Also how ID tokens and
 userinfo are signed for a client."""
 
 from __future__ import annotations

@@ -1,5 +1,5 @@
-"""Refresh tokens if answers get lost, requests race, or a thief has one. There is always one live token, and no honest
-client is signed out."""
+"""Refresh token rotation if responses get lost, requests race, or a thief has one. There is always one live token, and
+no honest client is signed out."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a client may say in an authorization request about the person, the pages, the claims and the way back."""
+"""Parameters of an authorization request: about the person, the pages, the claims and the response mode."""
 
 from __future__ import annotations
 
@@ -228,7 +228,7 @@ def test_what_is_no_id_token_for_the_client_names_nobody(signed_in):
     assert signed_in.refused("web", id_token_hint=tokens["id_token"], **two)["error"] == "invalid_request"
 
 
-# The way back
+# Response modes
 
 
 def test_an_answer_goes_back_in_a_form(signed_in):

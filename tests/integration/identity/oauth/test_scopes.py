@@ -1,4 +1,4 @@
-"""Which of the requested scopes a client gets, and what it is told about the others."""
+"""Which of the requested scopes a client gets, and which errors name the others."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ USUAL = "openid profile email address phone offline_access"
 """The scopes that a library asks for if it uses every scope of OpenID Connect."""
 
 
-# Scopes of requests that a person answers
+# Scopes of requests that a person authorizes
 
 
 def test_a_scope_that_nobody_knows_is_ignored(signed_in):
@@ -64,7 +64,7 @@ def test_a_client_refreshes_with_the_scope_that_it_began_with(signed_in):
     assert (wider["error"], wider["error_description"][-5:]) == ("invalid_scope", "cases")
 
 
-# Scopes of requests that a program makes for itself
+# Scopes of the client credentials grant
 
 
 @pytest.mark.parametrize(("scope", "wrong"), [("cases evnts", "evnts"), ("contacts cases root", "contacts root")])

@@ -1,5 +1,5 @@
-"""What a program that has registered itself may do for a person who works for the platform: no more than for a
-citizen, however it gets its token."""
+"""What a self-registered client may do for a person who works for the platform: no more than for a citizen, however it
+gets its token."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ WORK = {"clerk": None, "officer": "civil-affairs", "operator": None, "auditor": 
 
 @pytest.fixture
 def stranger(driver):
-    """A program that has registered itself for everything that it may ask for."""
+    """A client that has registered itself for everything that it may ask for."""
     client = registered(driver, scope=SCOPE, grant_types=["authorization_code", "refresh_token"])
     REDIRECTS[client["client_id"]], SECRETS[client["client_id"]] = CALLBACK, client["client_secret"]
     return client["client_id"]

@@ -1,4 +1,4 @@
-"""The life of signing keys: a rotation that nobody notices, and a change of the sealing key that ends nothing."""
+"""The life of signing keys: a rotation that nobody notices, and a change of the encryption key that ends nothing."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ CACHED = timedelta(minutes=5)
 
 @pytest.fixture(scope="module")
 def identity_database_url(servers):
-    """A database without the thousands of accounts of other tests, which each change of the key would seal anew."""
+    """A database without the thousands of accounts of other tests, which each change of the key would re-encrypt."""
     with new_database(servers, "identity") as url:
         yield url
 
@@ -187,8 +187,8 @@ def test_a_rotation_under_load_refuses_no_token(driver):
 
 
 def test_a_change_of_the_sealing_key_ends_nothing(driver):
-    """For a while, the new and the old sealing key can both open values. Then everything is sealed anew, and the old
-    key is forgotten."""
+    """For a while, the new and the old encryption key can both decrypt values. Then everything is re-encrypted, and the
+    old key is removed."""
     token, before = driver.tokens("app")["access_token"], kids(driver)
     pairwise_subject = subject_at(driver)
     old, driver.cookie_key = driver.cookie_key, base64.urlsafe_b64encode(os.urandom(32)).decode()

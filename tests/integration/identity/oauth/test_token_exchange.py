@@ -320,7 +320,7 @@ def counter(driver, clerk):
 
 
 class Counter:
-    """The program of a clerk at the counter. It sends a code to a citizen's phone, and checks the code that the citizen
+    """The client of a clerk at the counter. It sends a code to a citizen's phone, and checks the code that the citizen
     reads out."""
 
     def __init__(self, driver, clerk):

@@ -273,8 +273,8 @@ def test_a_program_gets_no_scope_that_it_was_not_registered_for(driver):
 
 @pytest.fixture
 def program(driver):
-    """A function that registers a program with these scopes and properties. It returns another function, with which the
-    program requests an access token in its own name."""
+    """A function that registers a client with these scopes and properties. It returns another function, with which the
+    client requests an access token in its own name."""
 
     def program(*, scopes=("cases", "events"), **fields):
         client = Client(

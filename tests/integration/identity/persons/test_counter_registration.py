@@ -43,8 +43,8 @@ AUDITOR = Actor("audrey", "web", roles=("auditor",))
 
 @pytest.fixture
 def clerk(driver):
-    """The actor of a clerk at a hall that no other test uses. Limits count for all clerks of a hall together, and the
-    clocks of the tests differ."""
+    """The actor of a clerk at a hall that no other test uses. Rate limits count for all clerks of a hall together, and
+    the clocks of the tests differ."""
     hall = f"hall-{secrets.token_hex(4)}"
     return Actor(driver.register(roles=("clerk",)).subject, "hall", "hall", roles=("clerk",), hall=hall)
 

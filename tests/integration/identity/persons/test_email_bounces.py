@@ -1,5 +1,5 @@
-"""An email address that does not exist is marked. The mark stays until its owner has changed the address, or confirmed
-it again."""
+"""Bounces: an email address that does not exist is marked. The mark stays until its owner has changed the address, or
+confirmed it again."""
 
 from __future__ import annotations
 

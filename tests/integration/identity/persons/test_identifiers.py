@@ -1,5 +1,5 @@
-"""Identifiers, such as ID numbers, are stored sealed and found by a blind index. They get a new key while the platform
-runs."""
+"""Identifiers, such as ID numbers, are stored encrypted and found by a blind index. Their key is rotated while the
+platform runs."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ NEW_KEY = base64.urlsafe_b64encode(os.urandom(32)).decode()
 
 @pytest.fixture(scope="module")
 def identity_database(servers):
-    """A database without the thousands of accounts of other tests, which each change of the key would seal anew."""
+    """A database without the thousands of accounts of other tests, which each change of the key would re-encrypt."""
     with new_database(servers, "identity") as url:
         database = Database(url)
         yield database

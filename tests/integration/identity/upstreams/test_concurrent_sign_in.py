@@ -1,4 +1,4 @@
-"""People press twice, or come back in two tabs. Whoever they are, it ends as if they had come once."""
+"""Concurrent sign-ins with an external login (double submit, two tabs) end like a single one."""
 
 from __future__ import annotations
 

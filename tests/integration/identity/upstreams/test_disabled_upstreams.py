@@ -1,5 +1,5 @@
-"""An operator closes or removes an external login. What follows for people who are there at this moment, and for those
-who have no other way in?"""
+"""An operator disables or removes an external login. What follows for people who are there at this moment, and for
+those who have no other sign-in method?"""
 
 from __future__ import annotations
 

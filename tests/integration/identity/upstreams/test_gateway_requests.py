@@ -1,5 +1,5 @@
-"""The process `logout-identity` asks others for the gateway: external logins, and the population register. Neither may
-hold up a sign-in."""
+"""The process `logout-identity` makes outbound requests for the gateway, to external logins and the population
+register. Neither may block a sign-in."""
 
 from __future__ import annotations
 
@@ -141,7 +141,7 @@ def test_an_error_that_a_browser_invents_alarms_nobody(process, login):
 
 
 def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, login, monkeypatch):
-    # otherwise the address earns new tries while a slow machine uses them up
+    # otherwise the IP's rate limit refills while a slow machine uses it up
     now = clock.now()
     monkeypatch.setattr(clock, "now", lambda: now)
     login.answers["/token"] = (400, {"error": "invalid_grant"})

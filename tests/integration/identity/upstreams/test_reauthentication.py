@@ -1,4 +1,4 @@
-"""How people prove that they are present if their external login never says when they signed in, as 浙里办 does."""
+"""Reauthentication when the external login never reports the time of the sign-in, as with 浙里办."""
 
 from __future__ import annotations
 

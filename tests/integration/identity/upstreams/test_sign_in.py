@@ -1,4 +1,4 @@
-"""Somebody comes back from an external login. Whose account do they have, also if they press twice at once?"""
+"""Sign-in with an external login: account matching and linking, also on a double submit."""
 
 from __future__ import annotations
 
@@ -272,7 +272,7 @@ def test_who_has_no_name_there_registers(upstream):
     assert "arrival" in upstream.go_on(arrival)
 
 
-# What an answer is worth
+# Validity of the upstream's response
 
 
 def test_an_answer_works_once_for_two_minutes_and_cannot_be_invented(upstream):
@@ -345,7 +345,7 @@ def test_the_only_way_in_cannot_be_removed_and_a_password_is_another(upstream):
     password_change.change_password(d.as_call(), d.session, "", "blauer Regenschirm am Montag")
     remove(d, "upstream", upstream.name)
     assert upstream.account_of(person) is None
-    # both changes were told at the same moment, so the database may return them in any order
+    # both changes were notified at the same moment, so the database may return them in any order
     assert {"password-changed", "upstream-removed"} <= set(changes_of(d, d.account))
     with pytest.raises(NotFound):
         remove(d, "upstream", upstream.name)

@@ -1,5 +1,5 @@
-"""Staff have the roles that their office's login says, and lose them when they leave. The office is the one that local
-platforms have in place of 企业微信."""
+"""Staff sync: staff get their roles from their office's login, and lose them when they leave. The office is the local
+platform's stand-in for 企业微信."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An office without a list is asked about each member of staff. Whoever it refuses has no usable role."""
+"""Staff of an office without a directory are checked by refreshing their tokens. A refused token pauses the roles."""
 
 from __future__ import annotations
 

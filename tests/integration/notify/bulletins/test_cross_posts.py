@@ -31,7 +31,7 @@ LEAVES_IN_ORDER = ("/cgi-bin/draft/add", "/cgi-bin/freepublish/submit")
 
 
 class Gateway:
-    """Takes the place of the gateway, from which anybody can download the pictures of published bulletins."""
+    """A fake of the gateway, from which anybody can download the pictures of published bulletins."""
 
     def __init__(self) -> None:
         content = picture("JPEG", (1200, 80))

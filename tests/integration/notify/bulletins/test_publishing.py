@@ -297,7 +297,7 @@ def test_entries_about_changed_items_are_found_by_their_words_in_every_language(
         assert set(office.listed(q=q)) == entries, q
     assert len(office.listed(q="渡轮 收费")) == 1
     assert office.listed(q=nameless) == [other]
-    # the words are kept while the API is away
+    # the indexed words stay while the API is down
     search_index.index_changes(office.database, lambda _: {})
     assert set(office.listed(q="ferry")) == entries
     names |= {"en": "Boat pass"}

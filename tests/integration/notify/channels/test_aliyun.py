@@ -1,4 +1,4 @@
-"""Codes are sent through Alibaba Cloud's text messages, or through the next provider if one is away, with
+"""Codes are sent through Alibaba Cloud's text messages, or through the next provider if one is down, with
 PostgreSQL."""
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Mails that come back, from a real mailbox to the rows of the messages, with PostgreSQL."""
+"""Bounces, from a real mailbox to the rows of the messages, with PostgreSQL."""
 
 from __future__ import annotations
 
@@ -40,8 +40,7 @@ STRANGE = (
 
 
 class Identity:
-    """Takes the place of `identity`, and records which accounts were marked because their email address does not
-    exist."""
+    """A fake of `identity`, and records which accounts were marked because their email address does not exist."""
 
     def __init__(self) -> None:
         self.marked: list[Mapping[str, datetime]] = []
@@ -266,7 +265,7 @@ def test_a_missing_server_is_no_mailbox(hall):
 
 
 def test_a_server_that_never_ends_its_answer_is_left(hall, monkeypatch):
-    """Each piece arrives in time, so only a limit for the whole answer can end this."""
+    """Each piece arrives in time, so only a timeout for the whole response can end this."""
     monkeypatch.setattr(mailbox, "TURN_SECONDS", 0.5)
     is_left = threading.Event()
 

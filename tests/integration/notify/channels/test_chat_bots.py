@@ -1,4 +1,4 @@
-"""Robots in group chats, with servers that answer as the documents of WeCom, DingTalk and Feishu say."""
+"""Group chat bots, with fake servers that follow the documentation of WeCom, DingTalk and Feishu."""
 
 import asyncio
 import base64
@@ -29,8 +29,8 @@ TOO_MANY = {
 
 
 class Chat:
-    """A server with the robots of three chat programs. Together they accept 20 messages a minute. If `always` is set,
-    the server gives this answer to every request."""
+    """A server with the bots of three chat apps. Together they accept 20 messages a minute. If `always` is set, the
+    server gives this response to every request."""
 
     def __init__(self):
         self.said = []

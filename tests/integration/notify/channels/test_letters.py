@@ -36,8 +36,8 @@ OPERATOR = Actor("o", "web", roles=("operator",))
 
 
 class Registry(Directory):
-    """Takes the place of `identity`, which has the addresses. Everybody in `addresses` has a postal address, and only
-    `nobody` has no email address."""
+    """A fake of `identity`, which has the addresses. Everybody in `addresses` has a postal address, and only `nobody`
+    has no email address."""
 
     def __init__(self) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""Mail servers of large providers. They answer with codes of their own, as their documents say."""
+"""Mail relays of large providers, with their documented provider-specific reply codes."""
 
 from __future__ import annotations
 

@@ -398,7 +398,7 @@ def test_a_receipt_that_overtakes_the_sender_is_saved_a_moment_later(post, smsc,
 
 
 class Restarting:
-    """A database that does not answer at its first two transactions, as if it were just being restarted."""
+    """A database that is unavailable for its first two transactions, as if it were just being restarted."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

@@ -1,4 +1,4 @@
-"""Notices for browsers: from an event to the browsers of a person, with a push service that answers as the RFCs say."""
+"""Web Push, from an event to a person's browsers, with a fake push service that follows the RFCs."""
 
 from __future__ import annotations
 
@@ -35,8 +35,7 @@ LINK = "https://hall.example/cases/N-20260001"
 
 
 class Phones(Directory):
-    """Takes the place of `identity`, which knows the browsers of each person. `browsers` has them by the person's
-    name."""
+    """A fake of `identity`, which knows the browsers of each person. `browsers` has them by the person's name."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -103,7 +102,7 @@ def post(notify_database, webhook_ca, webhook_ca_file) -> Iterator[Post]:
     mail, service = MailServer(), PushService(webhook_ca, public_key_of(KEY))
     mail.start()
     post = Post(notify_database, service, webhook_ca_file, mail)
-    # a sender reports its providers when it first looks for work
+    # a sender reports its providers when it first polls for work
     post.send_due()
     yield post
     post.close()

@@ -1,4 +1,4 @@
-"""Template messages, against a server that answers as WeChat's documents say."""
+"""WeChat template messages, against a fake server that follows WeChat's documentation."""
 
 import asyncio
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""What papers are called, and who issues them."""
+"""The names and issuers of document kinds."""
 
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.evidence import views

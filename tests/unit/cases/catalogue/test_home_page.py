@@ -1,4 +1,4 @@
-"""The first page lists services by events in life and by theme, beginning with those that are filed most."""
+"""The home page lists services by events in life and by theme, beginning with those that are filed most."""
 
 from services.cases.catalogue.home_page import guide, offered_at
 from services.cases.catalogue.model import Catalogue, Filter, ServiceItem

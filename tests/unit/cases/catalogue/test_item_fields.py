@@ -1,4 +1,4 @@
-"""What an item must say, and what each of its parts may say. Pages and rules can rely on all of this."""
+"""Which fields an item requires, and which values each may have. Pages and rules can rely on all of this."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NEEDED_TO_BE_FOUND = ("code", "version", "online", "name", "kind", "department",
 
 
 def changed(description: dict[str, Any], place: str, value: Any) -> dict[str, Any]:
-    """Return a copy of an item's description with another value at `place`. This is a path such as `a.0.b`."""
+    """Return a copy of an item's description with another value at `field_path`, such as `a.0.b`."""
     new = copy.deepcopy(description)
     *way, last = [int(part) if part.isdecimal() else part for part in place.split(".")]
     at: Any = new

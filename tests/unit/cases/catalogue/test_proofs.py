@@ -1,5 +1,5 @@
-"""The graph of proofs: every circle is reported completely, strange proofs are found, and valid catalogues have no
-faults."""
+"""The graph of proofs: every cycle is reported completely, strange proofs are found, and valid catalogues have no
+errors."""
 
 import copy
 import sys
@@ -162,7 +162,7 @@ def test_what_is_blamed_is_what_nobody_can_obtain(needs):
 @given(st.integers(1, 6), st.integers(0, 29), st.randoms())
 @settings(max_examples=40, deadline=None)
 def test_a_planted_circle_is_always_found(length, at, random):
-    """The circle is added to a valid catalogue, so that any item needs it and it needs the items before that one. The
+    """The cycle is added to a valid catalogue, so that any item needs it and it needs the items before that one. The
     order does not matter."""
     items, planted = chain(30), ring(length)
     for number, each in enumerate(planted):
@@ -238,7 +238,7 @@ def test_what_is_published_stands_without_a_fault():
 
 
 def test_a_new_item_is_checked_with_all_that_is_published():
-    """The check finds the faults of the item itself, and those that it causes. Here the residence permit begins to need
+    """The check finds the errors of the item itself, and those that it causes. Here the residence permit begins to need
     something that only people with a permit get."""
     others = [each.description for each in shipped().all()]
     changed = copy.deepcopy(next(each for each in others if each["code"] == "residence-permit"))

@@ -1,4 +1,4 @@
-"""Better words of a service item trouble nobody; another question, fee or commitment does."""
+"""Rewording a service item changes no rule; another question, fee or commitment does."""
 
 import copy
 
@@ -13,7 +13,7 @@ NEW = {"zh-Hans": "新的说法", "zh-Hant": "新的說法", "en": "Better words
 
 
 def with_new(*path, text=NEW):
-    """The item with another text, or whatever else is given, at this place."""
+    """The item with another text, or whatever else is given, at this path."""
     changed = copy.deepcopy(ITEM) | {"version": ITEM["version"] + 1}
     inner = changed
     for part in path[:-1]:

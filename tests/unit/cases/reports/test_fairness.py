@@ -1,4 +1,4 @@
-"""Which groups of people fare worse than the others, and how the figures hide how a few people fared."""
+"""Which groups of people fare worse than the others, and how the statistics hide how a few people fared."""
 
 from datetime import date
 
@@ -72,7 +72,7 @@ def test_a_group_of_four_is_not_there():
 
 
 def test_one_case_more_or_less_changes_no_count():
-    """Two people in a group of forty cannot be told from the figures before and after."""
+    """Two people in a group of forty cannot be inferred from the statistics before and after."""
     views = {
         str(compared(Sums(40 + more, 20, 5, 5, 40 * 3), Sums(200, 20, 0, 0, 600))[0]["groups"][1]["decided"])
         for more in (-2, -1, 0, 1, 2)

@@ -1,4 +1,4 @@
-"""Figures that are calculated from counts."""
+"""Statistics that are calculated from counts."""
 
 import statistics
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-"""What follows for a case whose limits the former release has counted, if much time has passed since."""
+"""What follows for a case whose deadlines the previous release has counted, if much time has passed since."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime
@@ -43,7 +43,7 @@ def recounted(case, history, now, calendar=WEEKDAYS):
 
 
 def test_nobody_is_told_of_a_new_day_that_has_passed():
-    """An event about it would also say in the figures that the case was not late."""
+    """An event about it would also say in the statistics that the case was not late."""
     former = replace(
         FILED, clock_from=date(2026, 3, 12), promised_left=0, due_on=date(2026, 3, 12), due_stage=deadlines.OVERDUE
     )

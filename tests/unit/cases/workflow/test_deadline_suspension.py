@@ -93,7 +93,7 @@ class Waiting(RuleBasedStateMachine):
     def wait(self, hours: int) -> None:
         until = self.now + timedelta(hours=hours)
         while (moment := deadlines.next_moment(self.case, self.office)) and moment <= until:
-            # look at the very moment, and a second before it
+            # check at the very moment, and a second before it
             assert self.pass_time(moment - timedelta(seconds=1)) is None
             self.now = max(self.now, moment)
             change = self.pass_time(moment)
@@ -125,7 +125,7 @@ class Waiting(RuleBasedStateMachine):
     @precondition(lambda self: self.case.status == "accepted")
     @rule(is_asked=st.booleans(), hours=st.integers(0, 60))
     def pause(self, is_asked: bool, hours: int) -> None:
-        """The clock stands for some hours, whatever time of the day it is."""
+        """The clock is paused for some hours, whatever time of the day it is."""
         if not is_asked or "request_correction" not in self.possible(OFFICER):
             self.do(OFFICER, "suspend")
             self.wait(hours)

@@ -1,4 +1,4 @@
-"""Time limits are counted in the working days of the region. No day is lost or won by an edit, a suspension or a
+"""Deadlines are counted in the working days of the region. No day is lost or won by an edit, a suspension or a
 restart."""
 
 from dataclasses import replace
@@ -116,7 +116,7 @@ def test_whenever_the_clock_is_looked_at_everything_is_told_once_and_in_order(st
     case, now, told = create_case(start), at(start), []
     for passed in hours:
         now += timedelta(hours=passed)
-        # a process that was down looks late, and a process that runs looks at each moment
+        # a process that was down checks late, and a process that runs checks at each moment
         while change := pass_time(case, now, procedure=PROCEDURE):
             told += change.events
             case = change.case

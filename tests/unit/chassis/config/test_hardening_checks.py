@@ -1,4 +1,4 @@
-"""Each process finds settings of its own that weaken the platform, and tells their names only."""
+"""Each process finds settings of its own that weaken the platform, and reports their names only."""
 
 from __future__ import annotations
 

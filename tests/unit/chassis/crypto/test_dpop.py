@@ -1,4 +1,4 @@
-"""Proofs of possession that must be refused."""
+"""DPoP (proof of possession): which proofs are accepted, and which must be rejected."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What people have written is shown to others only without names, numbers and addresses."""
+"""PII masking: what people have written is shown to others only without names, numbers and addresses."""
 
 from __future__ import annotations
 

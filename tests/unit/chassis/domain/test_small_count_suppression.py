@@ -1,5 +1,5 @@
-"""Small counts stay hidden, even from people who subtract other figures. Departments with few ratings do not lead the
-list."""
+"""Small counts are suppressed, even from people who subtract other statistics. Departments with few ratings do not lead
+the list."""
 
 import itertools
 

@@ -1,4 +1,4 @@
-"""Calls of the broker's management plugin."""
+"""Requests to the broker's management API."""
 
 import base64
 

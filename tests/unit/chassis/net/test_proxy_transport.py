@@ -1,4 +1,4 @@
-"""Which requests go through the proxy in the environment, in whatever way somebody has written its address."""
+"""Which requests go through the proxy in the environment, in whatever way somebody has written its URL."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ def test_exceptions_by_address(monkeypatch: pytest.MonkeyPatch, exceptions: str,
 
 
 class Listener:
-    """A server that records the first bytes of each connection. It answers as a web server does, or as one behind a
+    """A server that records the first bytes of each connection. It responds as a web server does, or as one behind a
     SOCKS proxy."""
 
     def __init__(self) -> None:

@@ -1,4 +1,5 @@
-"""Operators hear of the end of every certificate that the platform shows to browsers and to departments' programs."""
+"""Operators are warned of the expiry of every TLS certificate that the platform presents to browsers and to
+departments' clients."""
 
 from __future__ import annotations
 

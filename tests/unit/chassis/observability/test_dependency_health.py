@@ -1,4 +1,4 @@
-"""A request to an outside part is timed, and counts as failed only if the part is to blame."""
+"""A request to an external dependency is timed, and counts as failed only if the dependency is to blame."""
 
 import errno
 

@@ -10,7 +10,7 @@ NOTHING = Waiting()
 
 
 def looks(handled, waiting, count, first=0):
-    """Let the relay look at a queue `count` times. Each time, the same number of events waits, and one more event was
+    """Let the relay poll a queue `count` times. Each time, the same number of events waits, and one more event was
     published. Return the last position up to which the relay believes that events were handled."""
     mark = None
     for look in range(count):
@@ -53,7 +53,7 @@ def test_a_dead_letter_that_was_just_put_back_is_not_handled():
 
 
 def test_an_event_that_a_program_may_still_have_is_not_handled():
-    """The broker lets a program keep an event for hours, and may then deliver it once more."""
+    """The broker lets a consumer keep an event for hours, and may then deliver it once more."""
     handled = Handled()
     looks(handled, NOTHING, QUIET_LOOKS + 1)
     kept = 2 * ACKNOWLEDGE_SECONDS // LOOK_SECONDS
@@ -87,7 +87,7 @@ def test_a_backlog_that_nobody_works_at_is_not_handled_by_waiting():
 @given(st.lists(st.tuples(st.integers(0, 3), st.integers(0, 8)), min_size=40, max_size=400), st.integers(1, 3))
 def test_counting_back_from_a_mark_finds_every_event_that_waits(steps, lag):
     """A queue in order gets and handles random numbers of events. The relay gets the numbers that the broker had `lag`
-    looks ago."""
+    polls ago."""
     published = handled_up_to = 0
     seen, handled, mark = [], Handled(), None
     for new, done in steps:

@@ -1,4 +1,4 @@
-"""The relay knows which events are dead letters of a queue, also while others are put back and new ones come."""
+"""The relay knows which events are dead letters of a queue, also while others are requeued and new ones come."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ QUEUE = topology.service_queue("rating", "cases")
 
 
 class Broker:
-    """Takes the place of the connection, the history and the clock. `dead` has the positions of the dead letters."""
+    """A fake of the connection, the history and the clock. `dead` has the positions of the dead letters."""
 
     def __init__(self) -> None:
         self.dead: list[int] = []

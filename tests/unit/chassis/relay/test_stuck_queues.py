@@ -59,7 +59,7 @@ def test_a_queue_that_was_down_before_another_relay_led_may_only_be_starting_aga
 
 
 def test_a_queue_without_a_process_is_down_though_rabbitmq_4_0_also_calls_it_running() -> None:
-    """This is what RabbitMQ 4.0.5 answers."""
+    """This is what RabbitMQ 4.0.5 returns."""
     answers = {
         "queues": """[
             {"arguments": {}, "members": ["a"], "messages_ready": 0, "messages_unacknowledged": 0, "name": "one",

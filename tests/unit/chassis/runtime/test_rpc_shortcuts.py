@@ -1,4 +1,4 @@
-"""An RPC that only passes a call on to a use case is one line of its service (`chassis.runtime.rpc_shortcuts`)."""
+"""An RPC that only delegates to a use case is one line of its service (`chassis.runtime.rpc_shortcuts`)."""
 
 from __future__ import annotations
 

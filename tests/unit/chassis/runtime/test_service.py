@@ -1,4 +1,4 @@
-"""How calls and events appear in the metrics and in the log."""
+"""How RPCs and events appear in the metrics and in the log."""
 
 import logging
 from datetime import UTC, datetime
@@ -48,7 +48,7 @@ def test_the_log_says_why_and_nothing_of_the_call(caplog: pytest.LogCaptureFixtu
 
 
 def test_events_of_one_moment_are_logged_each_under_its_own_request(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Whoever has the number of a citizen's request finds what followed from it in every service."""
+    """Whoever has the correlation ID of a citizen's request finds what followed from it in every service."""
     logged: list[tuple[str, str | None]] = []
 
     class Note(logging.Handler):

@@ -6,8 +6,8 @@ from chassis.runtime.timer import Timer
 
 
 class Waits:
-    """Stands for the event on which a timer waits. It notes how long, and ends the timer when there are no more
-    answers of its method."""
+    """Stands for the event on which a timer waits. It notes how long, and ends the timer when there are no more results
+    of its method."""
 
     def __init__(self, timer: Timer, answers: list[Any]) -> None:
         self.timer, self.answers = timer, answers

@@ -1,4 +1,4 @@
-"""A process knows the time, though this machine's clock or the database's is wrong."""
+"""Clock skew: a process knows the time, though this machine's clock or the database's is wrong."""
 
 from __future__ import annotations
 

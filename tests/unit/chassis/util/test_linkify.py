@@ -1,4 +1,4 @@
-"""Addresses and numbers in the texts of departments can be pressed, in mails and on pages."""
+"""URLs, email addresses and phone numbers in the texts of departments become links, in emails and on pages."""
 
 from __future__ import annotations
 

@@ -63,5 +63,5 @@ def test_large_blocks_are_given_back():
 
 
 def test_many_sign_ins_at_once_keep_the_memory_of_two():
-    """Getting it anew for each sign-in would take half as long as the hash of the password."""
+    """Allocating it again for each sign-in would take half as long as the hash of the password."""
     assert 19 < kept_after(SIGN_INS) < 3 * 20

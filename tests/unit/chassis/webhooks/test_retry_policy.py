@@ -1,4 +1,4 @@
-"""When a delivery is tried again or given up, and when its endpoint rests."""
+"""The retry policy of webhooks: backoff, when a delivery fails for good, and the circuit breaker of its endpoint."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ REFUSED = Result(NOW, 5, 503)
 
 
 def failed(times: int, breaker: Breaker | None = None) -> Breaker:
-    """Return the state of a webhook's endpoint after this many failures in a row. No attempt is made while the endpoint
-    rests."""
+    """Return the state of an endpoint's circuit breaker after this many failures in a row. No attempt is made while it
+    is open."""
     breaker = breaker or Breaker()
     for _ in range(times):
         breaker = breaker.after(REFUSED, breaker.rests_until or NOW)

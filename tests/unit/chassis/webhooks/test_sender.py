@@ -1,4 +1,4 @@
-"""How we interpret an endpoint's answer."""
+"""How we interpret an endpoint's response."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ NOW = datetime(2026, 11, 24, 8, 0, 0, tzinfo=UTC)
         ("", None),
         ("soon", None),
         ("-1", None),
-        # a wrong answer of an endpoint must neither look like an error of ours nor fill the log
+        # an invalid response of an endpoint must neither look like an error of ours nor fill the log
         ("Fri, 31 Dec 9999 23:59:59 -2359", None),
         ("Mon, 1 Jan 99999999999999999999 00:00:00 GMT", None),
         ("Mon, 1 Jan 2020 00:00:00 +99999999999999999999", None),

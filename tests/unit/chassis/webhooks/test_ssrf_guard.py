@@ -1,4 +1,4 @@
-"""Which URLs and addresses webhooks may go to (OWASP, Server-Side Request Forgery Prevention)."""
+"""Which URLs and IP addresses webhooks may go to (OWASP, Server-Side Request Forgery Prevention)."""
 
 from __future__ import annotations
 
@@ -210,7 +210,7 @@ def ca_file(ca: trustme.CA, tmp_path: Path) -> Path:
 
 
 class Rebinding:
-    """Takes the place of a name server that gives another answer each time (DNS rebinding)."""
+    """A fake DNS resolver that gives another answer each time (DNS rebinding)."""
 
     def __init__(self, *answers: str) -> None:
         self._answers: Iterator[str] = iter(answers)

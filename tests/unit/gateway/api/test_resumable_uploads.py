@@ -1,4 +1,4 @@
-"""Resumable uploads: the headers of the protocol that clients get in every answer."""
+"""Resumable uploads: the headers of the tus protocol that clients get in every response."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The API: which calls of services its routes make, and who may call them."""
+"""The API: which RPCs its routes make, and who may call them."""
 
 from __future__ import annotations
 
@@ -137,8 +137,8 @@ def test_an_action_is_passed_on() -> None:
     ],
 )
 def test_a_tag_that_a_proxy_has_marked_names_its_version(tag: str, versions: list[int] | str) -> None:
-    """nginx marks the tag of a compressed answer as weak, and Apache appends the coding to it. Clients send the changed
-    tag back."""
+    """nginx marks the ETag of a compressed response as weak, and Apache appends the coding to it. Clients send the
+    changed ETag back."""
     rpc = FakeRpc({"cases.act_on_case": CASE, "cases.correct_by_evidence": {"items": []}})
     door, headers = make_door(rpc), bearer() | {"If-Match": tag}
     door.post("/api/v1/cases/OH-1/actions", json={"action": "claim"}, headers=headers)

@@ -1,5 +1,5 @@
-"""If a token's level is too low, the client is told so in the words of RFC 9470. A browser is sent to where the person
-can raise the level."""
+"""Step-up authentication: if a token's level is too low, the client gets the challenge of RFC 9470. A browser is
+redirected to where the person can raise the level."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What programs of other systems send as they are set up out of the box, and what they are told."""
+"""What third-party clients send with their default settings, and what responses they get."""
 
 from __future__ import annotations
 

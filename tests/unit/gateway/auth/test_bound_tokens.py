@@ -1,5 +1,5 @@
-"""Tokens for which a look at the signature is not enough: those that are bound to a key, and those that do not name the
-person."""
+"""Tokens for which verifying the signature is not enough: those that are bound to a key (DPoP), and those with a
+pairwise subject."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ first of them."""
 
 
 class Memory:
-    """Takes the place of `identity`, which remembers the proofs that were used at any gateway."""
+    """A fake of `identity`, which remembers the proofs that were used at any gateway."""
 
     def __init__(self) -> None:
         self.used: set[str] = set()

@@ -1,4 +1,4 @@
-"""Kiosk, phone and counter: which cookie opens which pages, and which calls of `identity` the pages make."""
+"""Kiosk, phone and counter: which cookie opens which pages, and which RPCs to `identity` the pages make."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ CONFIRM = {
 
 
 def provider(**bodies: Any) -> Any:
-    """Return a function that answers for the OAuth provider. `bodies` maps the names of endpoints to the JSON that they
+    """Return a function that fakes the OAuth provider. `bodies` maps the names of endpoints to the JSON that they
     return. All other endpoints return the published keys."""
 
     def answer(endpoint: str, *arguments: Any) -> dict[str, Any]:

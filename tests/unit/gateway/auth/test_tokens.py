@@ -39,7 +39,7 @@ def test_a_former_token_of_a_program_that_registered_itself_gives_no_role() -> N
     work = {"roles": ["officer"], "department": "civil-affairs", "hall": "civic-centre"}
     token = make_token(client_id="dyn-" + "0a" * 12, **work)
     actor = asyncio.run(tokens_of(FakeRpc()).actor_of(token))
-    # a gateway of the former release passes them on
+    # a gateway of the previous release passes them on
     passed_on = Actor.from_dict(actor.to_dict() | work)
     for each in (actor, passed_on):
         assert (each.roles, each.department, each.hall, each.role) == ((), None, None, "citizen")
@@ -140,7 +140,7 @@ def test_who_acts_at_the_counter_is_asked_after_each_time() -> None:
     door, token = make_door(rpc), make_token(channel="hall", client_id="hall", act={"sub": "clerk-1"})
     headers = {"Authorization": f"Bearer {token}"}
     assert door.get("/api/v1/cases/OH-1", headers=headers).status_code == 200
-    # the citizen has closed the account. The token was valid a moment ago, and the gateway still remembers it
+    # the citizen has closed the account. The token was valid a moment ago, and the gateway still has it cached
     rpc.answers["identity.get_subject"] = SessionEnded()
     refused = door.get("/api/v1/cases/OH-1", headers=headers)
     assert refused.status_code == 401

@@ -103,7 +103,7 @@ def test_a_good_picture_stays_as_it_is(tmp_path: Path, kind: str) -> None:
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG", "WEBP"])
 def test_a_page_takes_no_photo_for_a_certificate_on_which_nobody_is_recognised(tmp_path: Path, kind: str) -> None:
-    """A program gets no new refusal, since it may have nobody who could choose another photo."""
+    """An API client gets no new rejection, since it may have nobody who could choose another photo."""
     small, enough = saved(photo((80, 140)), kind), saved(photo((102, 126)), kind)
     assert check(tmp_path, small, is_printed=True, is_from_page=True)[0] == {"fault": "small-photo"}
     for content, more in ((small, {"is_printed": True}), (small, {"is_from_page": True}), (enough, {})):

@@ -1,4 +1,4 @@
-"""Pages of a PDF as pictures. Each looks as it is printed and can be read, and a stranger's file can do no harm."""
+"""Pages of a PDF as pictures. Each looks as it is printed and can be read, and an untrusted file can do no harm."""
 
 from __future__ import annotations
 

@@ -172,7 +172,7 @@ def test_an_upload_that_breaks_off_leaves_nothing(store: FileStore, address: str
 
 
 class Failing:
-    """A server that does not answer, or sends only half of each object. `asked` has the methods of all requests."""
+    """A server that does not respond, or sends only half of each object. `asked` has the methods of all requests."""
 
     def __init__(self, *, is_silent: bool) -> None:
         self.asked: list[str] = []
@@ -211,7 +211,7 @@ class Failing:
 
 
 def test_nobody_waits_long_for_a_silent_server(monkeypatch: pytest.MonkeyPatch) -> None:
-    """An upload first waits for the server's leave (`100 Continue`), for which its client has no time limit."""
+    """An upload first waits for `100 Continue`, for which its client has no timeout."""
     monkeypatch.setattr(s3, "LONGEST", 1.0)
     server = Failing(is_silent=True)
     store = FileStore(f"s3://{BUCKET}/x", options(server.address) | {"config_kwargs": {"read_timeout": 0.2}})
@@ -260,7 +260,7 @@ def test_a_proxy_of_the_environment_is_not_asked_for_a_store_in_the_same_network
 
 @pytest.fixture
 def server_of_buckets(address: str, monkeypatch: pytest.MonkeyPatch) -> str:
-    """The address of a server that has a host for each bucket. The names of these hosts lead to this machine."""
+    """The URL of a server that has a host for each bucket. The names of these hosts resolve to this machine."""
     if not address.startswith("https"):
         pytest.skip("only other makers than Amazon insist on it")
     look_up = socket.getaddrinfo

@@ -1,5 +1,5 @@
-"""The process that decodes pictures and PDFs can do nothing else. All its tasks are started by `apart.call`, so the
-tasks here have the rights that a decoder would have after a break-in."""
+"""The sandbox: the process that decodes pictures and PDFs can do nothing else. All its tasks are started by
+`sandbox_runner.call`, so the tasks here have the rights that a compromised decoder would have."""
 
 from __future__ import annotations
 

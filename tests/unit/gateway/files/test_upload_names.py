@@ -1,4 +1,4 @@
-"""The gateway keeps the name of a file as it was chosen, however the browser or program has encoded it."""
+"""The gateway keeps the name of a file as it was chosen, however the browser or client has encoded it."""
 
 import pytest
 

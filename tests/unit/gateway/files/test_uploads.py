@@ -73,7 +73,7 @@ def put(store: FileStore, *contents: bytes) -> list[tuple[str, int]]:
         (sample_files.picture("PNG"), "png", "png"),
         (sample_files.picture("JPEG"), "jpg", "jpeg"),
         *((sample_files.picture("JPEG"), ending, "jpeg") for ending in ("jpeg", "jfif", "jpe", "pjpeg")),
-        # chat programs and phones convert pictures without renaming them
+        # chat apps and phones convert pictures without renaming them
         (sample_files.picture("PNG"), "jpg", "png"),
         (sample_files.picture("JPEG"), "heic", "jpeg"),
         (sample_files.photo(), "jpg", "jpeg"),

@@ -34,7 +34,7 @@ def clamd() -> Iterator[Clamd]:
     with tempfile.TemporaryDirectory(prefix="clamd") as name:
         folder = Path(name)
         (folder / "signatures").mkdir()
-        # the format is "Name:TargetType:Offset:HexSignature". This signature applies to any file, at any place
+        # the format is "Name:TargetType:Offset:HexSignature". This signature applies to any file, at any offset
         (folder / "signatures" / "test.ndb").write_text(f"Eicar-Test-Signature:0:*:{EICAR.hex()}\n")
         (folder / "clamd.conf").write_text(
             f"LocalSocket {folder}/socket\nDatabaseDirectory {folder}/signatures\nTemporaryDirectory {folder}\n"

@@ -1,4 +1,4 @@
-"""The address of the caller, by which requests are limited."""
+"""The client's IP address, by which requests are rate limited."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ OURS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
     ("peer", "forwarded", "address"),
     [
         ("203.0.113.7", "", "203.0.113.7"),
-        # the header does not count if it comes from an address that we do not trust
+        # the header does not count if it comes from an IP address that we do not trust
         ("203.0.113.7", "198.51.100.1", "203.0.113.7"),
         ("10.0.0.1", "198.51.100.1", "198.51.100.1"),
         ("10.0.0.1", "198.51.100.1, 10.0.0.2", "198.51.100.1"),
-        # the addresses in front of the first unknown one may be invented
+        # the IP addresses in front of the first unknown one may be forged
         ("10.0.0.1", "192.0.2.99, 198.51.100.1, 10.0.0.2", "198.51.100.1"),
         ("fd00::1", "2001:db8::7", "2001:db8::7"),
         ("10.0.0.1", "[2001:db8::7]:443", "2001:db8::7"),
@@ -51,7 +51,7 @@ def requests_through(app, client: str, count: int, **headers: str) -> None:
 
 
 async def nothing(*_: object) -> None:
-    """An application that answers nothing."""
+    """An ASGI application that sends no response."""
 
 
 def test_a_proxy_that_is_not_trusted_is_told_if_most_requests_come_through_it():

@@ -1,4 +1,4 @@
-"""A page of another site calls the API and the provider from the browser, with a token and without cookies."""
+"""CORS: a page of another site calls the API and the provider from the browser, with a token and without cookies."""
 
 from __future__ import annotations
 

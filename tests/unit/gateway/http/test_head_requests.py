@@ -1,4 +1,4 @@
-"""HEAD gets the same answer as GET, and uses nothing up. Addresses are found in whatever way people type them."""
+"""HEAD gets the same response as GET, and has no side effects. URLs are found in whatever way people type them."""
 
 from __future__ import annotations
 
@@ -86,7 +86,7 @@ def test_a_kiosk_signs_nobody_out_by_a_head():
 
 
 def test_nobody_listens_to_news_after_a_head():
-    """The answer to a GET would end only with the session."""
+    """The response to a GET would end only with the session."""
     rpc = FakeRpc({"identity.get_web_session": web_session(), "cases.get_version": 3})
     door = make_door(rpc)
     door.cookies.set(WEB, "w-1")

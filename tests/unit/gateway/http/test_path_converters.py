@@ -1,4 +1,4 @@
-"""The number of a case in an address may be written as people type or copy it."""
+"""The number of a case in a URL path may be written as people type or copy it."""
 
 from urllib.parse import quote
 

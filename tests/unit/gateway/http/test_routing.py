@@ -1,4 +1,4 @@
-"""For each request, the gateway looks only at a few routes. It must find the same one as a search in all of them."""
+"""For each request, the gateway tries only a few routes. It must find the same one as a search in all of them."""
 
 import inspect
 import re

@@ -1,4 +1,4 @@
-"""How much of a request the server keeps while nobody reads it, and what it does with an offer of another protocol."""
+"""How much of a request the server buffers while nobody reads it, and what it does with an `Upgrade` header."""
 
 from __future__ import annotations
 
@@ -43,8 +43,8 @@ async def end(server: asyncio.Server, state: ServerState, writer: asyncio.Stream
 
 
 def ask(*pieces: bytes, most: int = 16_384) -> bytes:
-    """Send a request to the server in several pieces. Return its answer, which may come before the last piece. It is
-    empty if the connection was cut. If `most` is -1, read until the server closes the connection."""
+    """Send a request to the server in several pieces. Return its response, which may come before the last piece. It is
+    empty if the connection was cut. If `max_bytes` is -1, read until the server closes the connection."""
     return asyncio.run(_ask(pieces, most))
 
 
@@ -78,7 +78,7 @@ async def _ask(pieces: tuple[bytes, ...], most: int) -> bytes:
     ids=["a header", "headers", "a request line", "a trailer", "chunk extensions"],
 )
 def test_what_is_no_body_has_an_end(pieces: list[bytes]) -> None:
-    # if the client still sends, the connection may be reset before the client reads the answer
+    # if the client still sends, the connection may be reset before the client reads the response
     assert ask(*pieces)[:12] in (b"HTTP/1.1 431", b"")
 
 

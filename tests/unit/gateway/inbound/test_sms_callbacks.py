@@ -69,8 +69,8 @@ def post(body: Any, provider: str = "tencent", secret: str = SECRET, rpc: FakeRp
 
 
 def taking(*early: bool) -> FakeRpc:
-    """Return an RPC object that answers in the place of `notify`. `early` says for each call whether the receipt has
-    arrived before `notify` has saved its message."""
+    """Return an RPC fake of `notify`. `early` says for each call whether the receipt has arrived before `notify` has
+    saved its message."""
     answers = [*early, False, False][::-1]
     return FakeRpc({"notify.settle_receipts": lambda *_: answers.pop()})
 

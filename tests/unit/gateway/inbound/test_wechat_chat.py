@@ -112,7 +112,7 @@ def test_what_became_of_a_message_is_passed_on_without_who_it_was_for():
 
 
 def test_what_became_of_a_message_is_told_again_if_it_came_before_the_sender_was_done(monkeypatch):
-    """WeChat posts at once what became of a message, and does not repeat it."""
+    """WeChat posts a delivery receipt at once, and does not repeat it."""
     monkeypatch.setattr("gateway.inbound.sms_callbacks._EARLY_SECONDS", 0)
     rpc = FakeRpc({"notify.settle_receipts": True})
     event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "success"}

@@ -501,7 +501,7 @@ def test_the_preferences() -> None:
             "notify.set_preferences": None,
         }
     )
-    # the former `notify` answers during an upgrade, and the former page may still be open
+    # the previous `notify` responds during an upgrade, and the previous page may still be open
     assert 'value="mail" checked' in door.get("/inbox/preferences").text
     assert door.post("/inbox/preferences", data={"locale": "zh-Hant", "channels": ["inbox"]}).status_code == 303
     assert rpc.of("notify.set_preferences") == [({"locale": "zh-Hant", "channels": ["inbox"]},)]

@@ -1,4 +1,4 @@
-"""Callers who ask the same question at the same moment share one call."""
+"""Request batching: concurrent callers with the same request share one RPC."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ CALLERS = [Actor(f"sub-{number}", "web") for number in range(5)]
 
 
 class Service:
-    """Takes the place of a service that gets questions of several people in one call. It answers when `awake` is set.
-    It never answers about the subject `hangs`, and fails for the subject `wrong`."""
+    """A fake service that takes the requests of several people in one RPC. It responds when `awake` is set. It never
+    responds for the subject `hangs`, and fails for the subject `wrong`."""
 
     def __init__(self, hangs: str = "", wrong: str = "", error: Exception | None = None) -> None:
         self.asked: list[list[str]] = []

@@ -1,4 +1,4 @@
-"""Calls of services: whether they go over the broker or over HTTP, and what the caller gets back."""
+"""The RPC client: whether calls go over the broker or over HTTP, and what the caller gets back."""
 
 from __future__ import annotations
 
@@ -117,8 +117,7 @@ def test_ready_is_who_reaches_services_by_any_way() -> None:
 
 @asynccontextmanager
 async def service(status: int, reply: Any) -> AsyncIterator[tuple[str, list[bytes]]]:
-    """Run a service that gives the same answer to every HTTP request. Yield its address, and the requests that it
-    got."""
+    """Run a service that sends the same response to every HTTP request. Yield its URL, and the requests that it got."""
     requests: list[bytes] = []
 
     async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -248,7 +247,7 @@ def test_when_sending_one_call_fails_all_calls_know_at_once_that_the_connection_
 
 
 def test_a_connection_that_closes_during_a_trial_ends_no_request() -> None:
-    """The library cancels what it was sending. The request that asked for the trial must go on by another way."""
+    """The library cancels what it was sending. The request that asked for the trial must go on by another transport."""
 
     class Exchange:
         async def publish(self, *_: object, **__: object) -> None:

@@ -1,7 +1,7 @@
-"""The queues for calls after their broker node was lost, with a stand-in for a cluster of RabbitMQ.
+"""The RPC queues after their broker node was lost, with a fake RabbitMQ cluster.
 
-The stand-in behaves as versions 4.0 and 4.3 did in a cluster of three when a queue's node was killed: declaring the
-queue takes a minute and fails, and deleting it works at once.
+The fake behaves as versions 4.0 and 4.3 did in a cluster of three when a queue's node was killed: declaring the queue
+takes a minute and fails, and deleting it works at once.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from gateway.rpc import broker
 
 
 class Cluster:
-    """Takes the place of the message broker, of which one node was lost. `lost` are the queues on this node, `bound`
-    are those that get calls, and `filled` are those in which calls wait."""
+    """A fake message broker, of which one node was lost. `lost` are the queues on this node, `bound` are those that get
+    calls, and `filled` are those in which calls wait."""
 
     def __init__(self, *lost: str, is_only_slow: bool = False) -> None:
         self.lost = set(lost)

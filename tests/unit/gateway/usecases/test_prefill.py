@@ -1,5 +1,5 @@
-"""What the platform knows is filled into a draft with two calls. Every form is filed together with the data of the
-confirmed account."""
+"""Prefill: what the platform knows is filled into a draft with two RPCs. Every form is filed together with the data of
+the confirmed account."""
 
 from __future__ import annotations
 

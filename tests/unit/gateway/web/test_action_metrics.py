@@ -1,4 +1,4 @@
-"""Each thing that people do is counted separately, by channel, so that a failure of one of them is noticed."""
+"""Metrics: each kind of user action is counted separately, by channel, so that a failure of one of them is noticed."""
 
 import asyncio
 

@@ -1,4 +1,4 @@
-"""People are told once in each session that mails do not reach them. No page needs an additional call for this."""
+"""A banner tells people once in each session that mails to them bounce. No page needs an additional RPC for this."""
 
 from __future__ import annotations
 

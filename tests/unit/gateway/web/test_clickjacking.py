@@ -1,4 +1,5 @@
-"""Other sites cannot show our pages inside their own, and signing out does not lead to an address of theirs."""
+"""Clickjacking and open redirects: other sites cannot frame our pages, and signing out does not redirect to a URL of
+theirs."""
 
 from __future__ import annotations
 
@@ -17,7 +18,7 @@ NEVER_FRAMED = "frame-ancestors 'none'"
 
 
 def pages() -> list[tuple[str, str]]:
-    """Return the method and the address of every route for people. In the addresses, `x` stands for each parameter."""
+    """Return the method and the path of every route for people. In the paths, `x` stands for each parameter."""
     app = create_app(make_settings(), FakeRpc())
     found = [(method, re.sub(r"\{[^}]*\}", "x", path)) for method, path in addresses_for_people(app, "GET", "POST")]
     assert len(found) > 40
@@ -38,8 +39,7 @@ def test_no_page_is_framed() -> None:
 
 
 class AnyRpc(FakeRpc):
-    """Takes the place of the internal services when nobody is signed in. Every call is refused for which no answer is
-    given."""
+    """Fake internal services when nobody is signed in. Every RPC without a configured result is refused."""
 
     async def send(self, call):
         if call.name in self.answers:

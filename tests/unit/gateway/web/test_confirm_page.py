@@ -1,4 +1,5 @@
-"""If one click would delete something for good, there is a question first. Nothing happens before the second click."""
+"""If one click would delete something for good, a confirmation page comes first. Nothing happens before the second
+click."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""A press within the first moment of a page to which another press has led does nothing, and the page says so."""
+"""Double submit guard: a press within the first moment of a page to which another press has led does nothing, and the
+page says so."""
 
 from __future__ import annotations
 

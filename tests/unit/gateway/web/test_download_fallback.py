@@ -42,7 +42,7 @@ def in_wechat() -> tuple[FakeRpc, Door]:
 
 
 def link_of(door: Door, address: str) -> str:
-    """Press a download in WeChat, and return the address to which it leads."""
+    """Press a download in WeChat, and return the URL to which it redirects."""
     answer = door.get(address, headers=browser(WECHAT))
     assert answer.status_code == 303
     link: str = answer.headers["location"]

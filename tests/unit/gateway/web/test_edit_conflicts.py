@@ -1,4 +1,5 @@
-"""Two people change the same text. The second one is told, sees both texts, and loses nothing that they have typed."""
+"""Optimistic locking: two people change the same text. The second one is notified, sees both texts, and loses nothing
+that they have typed."""
 
 from __future__ import annotations
 
@@ -70,7 +71,7 @@ def test_what_both_have_changed_stands_side_by_side_and_the_rest_is_brought_toge
     both = compare(typed, now, FormData({READ: marks_of(read)}))
     assert both.typed == typed | {"title": "Opening hours"}
     assert (both.theirs, both.taken) == ({"text": "From 9\nto 6"}, {"title"})
-    # a page that was opened before the upgrade has no marks. So we cannot know what was typed, and change nothing
+    # a page that was opened before the upgrade has no checksums. So we cannot know what was typed, and change nothing
     assert compare(typed, now, FormData({})).typed == typed
 
 

@@ -1,4 +1,4 @@
-"""What people have written stays text in a page."""
+"""HTML escaping: what people have written stays text in a page."""
 
 import pytest
 from markupsafe import Markup, escape

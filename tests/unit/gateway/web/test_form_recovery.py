@@ -22,7 +22,7 @@ from tests.support.gateway.form_recovery import HTML, Browser, Identity, filled_
 
 QUESTIONS = f"/drafts/{KEY}/questions/1"
 AT_KIOSK = f"/kiosk/drafts/{KEY}/questions/full-name"
-"""The address of a question at a kiosk, which shows one question on each page."""
+"""The URL of a question at a kiosk, which shows one question on each page."""
 WORDS = "Haus am Ende der Straße <b>二十分钟</b>"
 
 
@@ -195,7 +195,7 @@ def test_an_error_leads_back_to_what_was_typed(browser: Browser, error: Exceptio
     assert failed.status_code >= 409
     back = f"{address}?unsent=back"
     sent_back = filled_form(failed, back)
-    # the page itself cannot be shown either, but the address still allows another try
+    # the page itself cannot be shown either, but the URL still allows a retry
     browser.rpc.answers["cases.get_draft"] = ServiceUnavailable("cases")
     again = browser.door.post(back, data=sent_back | {"full_name": WORDS}, headers=said)
     assert again.status_code == 503

@@ -91,7 +91,7 @@ def test_the_text_of_somebody_else_is_not_replaced_by_one_that_was_typed_on_an_o
     page, _ = fill_in(form, "/x", [("revision", "3"), ("_read", "t=old"), ("t", "A")])
     assert 'name="revision" value="3"' in page
     assert 'name="_read" value="t=old"' in page
-    # a page that was opened before an upgrade has no marks
+    # a page that was opened before an upgrade has no checksums
     page, _ = fill_in(form, "/x", [("revision", "3"), ("t", "A")])
     assert 'name="_read" value=""' in page
 

@@ -42,7 +42,7 @@ somebody has written may have such a name, because it would be lost."""
 
 
 class Anything:
-    """Stands for each value that a template may get. As a text it is an address of the gateway."""
+    """Stands for each value that a template may get. As a text it is a path of the gateway."""
 
     def __str__(self) -> str:
         return "/x"

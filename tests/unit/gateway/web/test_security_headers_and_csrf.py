@@ -1,4 +1,4 @@
-"""The security headers that every answer has, and the requests that are always refused."""
+"""The security headers of every response, CSRF protection, and size limits of requests."""
 
 from __future__ import annotations
 
@@ -121,7 +121,7 @@ def test_every_address_that_takes_a_file_takes_one_as_long_as_files_may_be(place
 
 
 def test_who_sends_everything_first_hears_the_refusal() -> None:
-    """The connection is closed after the answer."""
+    """The connection is closed after the response."""
     done: list[str] = []
     left = [True, True, False]
 

@@ -1,4 +1,4 @@
-"""What browsers keep of a release never stands in the way of the next one."""
+"""Caching of static files: what browsers cache of one release never interferes with the next."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def kept_for(door, address):
 @pytest.mark.parametrize("file", ["build/onehall.css", "build/icons.svg", "typed.js"])
 def test_a_file_is_kept_under_the_address_of_its_version_alone(door, file):
     assert kept_for(door, kept(file)) == FOR_A_YEAR
-    # a page of the next release asks the former gateway, or an open page of the former one asks this one
+    # a page of the next release asks the previous gateway, or an open page of the previous one asks this one
     other = kept(file).replace("/v-", "/v-0")
     assert kept_for(door, other) == ASK_AGAIN
     assert door.get(other).content == (STATIC / file).read_bytes()

@@ -1,4 +1,4 @@
-"""During an upgrade, replicas of both releases read each other's answers of external logins."""
+"""During an upgrade, replicas of both releases read each other's responses of external logins."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ RELEASED = {
     "begun_at": None,
     "id": "1",
 }
-"""An answer as release 0.4 writes it."""
+"""A response as release 0.4 writes it."""
 
 
 def test_an_answer_of_the_previous_release_is_read() -> None:

@@ -1,4 +1,4 @@
-"""What an OpenID provider of others may send, and what we believe. The provider here is a function."""
+"""What an external OpenID provider may send, and what we trust. The provider here is a function."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What 企业微信 may answer, and what follows. It is played by the stand-in of local platforms."""
+"""What 企业微信 (WeCom) may respond, and what follows. The tests use the fake server of local platforms."""
 
 from __future__ import annotations
 

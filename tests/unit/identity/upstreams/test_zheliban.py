@@ -1,4 +1,5 @@
-"""What 浙里办 may answer, and what follows. Its newer interface is played by the stand-in of local platforms."""
+"""What 浙里办 (Zheliban) may respond, and what follows. For its newer interface, the tests use the fake server of local
+platforms."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What 浙政钉 may answer, and what follows. It answers here as its documents say."""
+"""What 浙政钉 (Zhezhengding) may respond, and what follows. The fake responds as its documentation says."""
 
 from __future__ import annotations
 

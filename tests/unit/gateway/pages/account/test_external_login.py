@@ -1,4 +1,4 @@
-"""The pages with which people sign in with an external login, and out again. The process that asks it is a stand-in."""
+"""Pages for signing in and out with an external identity provider. The process that calls the provider is a fake."""
 
 from __future__ import annotations
 

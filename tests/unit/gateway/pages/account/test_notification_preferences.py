@@ -1,4 +1,4 @@
-"""The page and the API where people choose their messages, and the address that switches mails off."""
+"""The page and the API for notification preferences, and the unsubscribe URL."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ def test_what_is_wrong_is_said_at_its_field_and_what_was_chosen_stays() -> None:
 
 
 def test_a_mail_program_switches_a_topic_off_with_one_request() -> None:
-    """RFC 8058, section 3.2: the mail program posts a form without cookies, and follows no redirect."""
+    """RFC 8058, section 3.2: the mail client posts a form without cookies, and follows no redirect."""
     rpc = FakeRpc({"notify.unsubscribe": {"topic": "rating"}})
     door = make_door(rpc)
     address = f"/unsubscribe/{TOKEN}"
@@ -106,7 +106,7 @@ def test_the_api_passes_on_only_what_was_sent() -> None:
     for sent in (
         {"locale": "en", "channels": ["mail"]},
         {"locale": "en", "channels": ["mail"], "quiet_hours": None},
-        # a program that sends back what it has received
+        # a client that sends back what it has received
         CHOSEN,
     ):
         assert door.request("PUT", "/api/v1/preferences", json=sent, headers=bearer()).json() == CHOSEN | sent

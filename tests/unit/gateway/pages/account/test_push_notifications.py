@@ -1,4 +1,4 @@
-"""Switching notices in a browser on and off, and how this changes when people sign in or out."""
+"""Turning web push notifications on and off, and what signing in or out does to them."""
 
 from __future__ import annotations
 

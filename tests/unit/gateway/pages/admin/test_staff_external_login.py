@@ -1,4 +1,5 @@
-"""The gateway's part in keeping leavers out: the visit for consent, the operator's trial, and every way to sign out."""
+"""The gateway's part in offboarding staff who use an external login: the consent redirect, the operator's test sign-in,
+and every way to sign out."""
 
 from __future__ import annotations
 

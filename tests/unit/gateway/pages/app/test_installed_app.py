@@ -1,4 +1,4 @@
-"""The pages of the app: its client, how it is installed, and what its service worker keeps."""
+"""The progressive web app (PWA): its OAuth client, its manifest, and what its service worker caches."""
 
 from __future__ import annotations
 

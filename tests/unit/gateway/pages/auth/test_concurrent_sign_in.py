@@ -24,8 +24,8 @@ PAGES = [
 
 
 class Provider(FakeRpc):
-    """Takes the place of the services, also of the OAuth provider. It gives tokens for a code if the verifier belongs
-    to the request for which the code was made."""
+    """A fake of the services, including the OAuth provider. It issues tokens for a code if the PKCE verifier matches
+    the request for which the code was made."""
 
     def __init__(self, answers: dict[str, Any] | None = None) -> None:
         secrets = (f"w-{number}" for number in itertools.count())
@@ -43,8 +43,8 @@ class Provider(FakeRpc):
         return {"status": 200 if is_its_own else 400, "headers": [], "body": json.dumps(body)}
 
     def give_code(self, begun: Any) -> str:
-        """Make a code for the request with which somebody has begun to sign in. Return the address to which the
-        provider sends the browser back."""
+        """Make a code for the request with which somebody has begun to sign in. Return the URL to which the provider
+        sends the browser back."""
         asked = {name: values[0] for name, values in parse_qs(urlsplit(begun.headers["location"]).query).items()}
         code = f"c-{len(self.challenges)}-{asked['code_challenge'][:6]}"
         self.challenges[code] = asked["code_challenge"]
@@ -110,7 +110,7 @@ def test_an_address_that_no_proxy_would_take_keeps_its_page() -> None:
 
 
 def second_step(door: Door, target: str) -> str:
-    """Sign in with a user name and a password. Return the address of the page for the second step."""
+    """Sign in with a user name and a password. Return the URL of the page for the second step."""
     asked = door.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
     return str(asked.headers["location"])
 

@@ -1,4 +1,4 @@
-"""The pages for signing out when a client wants it, and who can make somebody's browser do this."""
+"""OIDC RP-initiated logout: its pages, and protection against logout CSRF."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ def test_a_post_of_another_site_comes_again_from_a_page_of_ours_and_without_a_de
     assert 'action="/oauth/logout"' in response.text
     assert 'name="id_token_hint" value="a.b.c"' in response.text
     assert "decision" not in response.text
-    # the browser is sent to the client in the end, so the policy of this page must allow that address
+    # the browser is sent to the client in the end, so the policy of this page must allow that URL
     assert "form-action 'self' https://rp.example;" in response.headers["content-security-policy"]
     assert "set-cookie" not in response.headers
 

@@ -1,4 +1,5 @@
-"""The provider's addresses: answers of `identity` are passed on unchanged, or shown as pages on which people decide."""
+"""The OAuth and OIDC endpoints: responses of `identity` are forwarded unchanged, or rendered as pages on which people
+decide."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The pages of a sign-in with a code in place of the password."""
+"""The pages for signing in with a one-time code (OTP) instead of a password."""
 
 from __future__ import annotations
 

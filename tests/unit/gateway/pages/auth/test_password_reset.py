@@ -1,4 +1,4 @@
-"""The pages for recovering an account, and the page "this was not me"."""
+"""The pages for password reset and account recovery, and the page "this was not me"."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What people read that a program may do, before they allow it."""
+"""How the consent page describes the OAuth scopes that a client requests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Lists of cases at the gateway: which calls they make, and the file for spreadsheets."""
+"""Case lists at the gateway: filters, the RPCs they make, and CSV and XLSX export."""
 
 import asyncio
 import csv

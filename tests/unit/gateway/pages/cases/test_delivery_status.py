@@ -1,4 +1,4 @@
-"""The page of what was sent about a case."""
+"""The page with the delivery status of a case's notifications."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""News for the open pages of cases: who gets them, what they say, how they end, and that a thousand open pages cost
-little."""
+"""Live updates of open case pages by server-sent events (SSE): who gets them, what they contain, how they end, and that
+a thousand open pages cost little."""
 
 from __future__ import annotations
 
@@ -122,7 +122,7 @@ def test_a_session_has_some_pages_that_listen_and_leaves_nothing_behind() -> Non
 
 
 class Refusing:
-    """Takes the place of a broker that cannot be used. It is away, or still has the accounts of a former version."""
+    """A fake broker that cannot be used. It is down, or still has the accounts of a previous version."""
 
     def __init__(self, error: Exception) -> None:
         self.error, self.asked = error, asyncio.Event()

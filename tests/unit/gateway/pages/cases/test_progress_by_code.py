@@ -1,5 +1,5 @@
-"""People see the progress of a case without signing in. The tests check what the gateway asks for, what it answers, and
-that no log contains the code."""
+"""People see the progress of a case without signing in. The tests check the gateway's RPCs, its responses, and that no
+log contains the code."""
 
 import logging
 import re
@@ -147,7 +147,8 @@ def test_the_progress_is_read_in_another_language_without_typing_the_code_again(
     fields = dict(re.findall(r'<input type="hidden" name="([^"]*)" value="([^"]*)">', shown))
     again = door.post("/progress?lang=zh-Hant", data=fields)
     assert (again.status_code, again.headers["content-language"]) == (200, "zh-Hant")
-    # the code counts like one that was typed: a right one uses up no try, and with a wrong one there is no such button
+    # the code counts like one that was typed: a right one uses up no attempt, and with a wrong one there is no such
+    # button
     assert rpc.of("cases.get_progress") == [("7", CODE)] * 2
     rpc.answers["cases.get_progress"] = NotFound("progress")
     assert "formaction" not in door.post("/progress", data=fields).text

@@ -1,5 +1,5 @@
-"""Decisions that people are told at once, and that cannot be undone. They need a reason, and there is a question before
-they happen."""
+"""Decisions that cannot be undone, and of which the applicant is notified at once. They need a reason and a
+confirmation."""
 
 from __future__ import annotations
 

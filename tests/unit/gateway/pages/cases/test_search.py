@@ -1,5 +1,5 @@
-"""Searching for cases by ID number at the gateway: the number is posted and never in an address. The answer is the same
-if nobody has the number."""
+"""Searching for cases by ID number at the gateway: the number is posted and never in a URL. The response is the same if
+nobody has the number."""
 
 import re
 
@@ -92,7 +92,7 @@ def test_for_nobodys_number_the_same_is_asked_and_said_as_for_a_person_without_c
     for applicant in (None, "alice"):
         rpc, door = signed_in(answers(applicant) | {"cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER)
         page = door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).text
-        # the page contains the sealed name of its reader, which looks different each time
+        # the page contains the encrypted name of its reader, which looks different each time
         pages.append(re.sub('name="_opener" value="[^"]+"', "", page))
         assert len(rpc.of("cases.list_cases_of")) == 1
     assert pages[0] == pages[1]

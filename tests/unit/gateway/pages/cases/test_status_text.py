@@ -1,4 +1,4 @@
-"""One sentence says how far a case is. There is such a sentence for every possible state, in every language."""
+"""The one-sentence status text of a case. Every possible state has one, in every language."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""On the pages, an officer who would take something back from an applicant asks a colleague, who confirms it."""
+"""Four-eyes principle on the pages: an officer who would take something back from an applicant asks a colleague, who
+confirms it."""
 
 from __future__ import annotations
 

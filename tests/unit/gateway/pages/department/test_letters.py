@@ -72,7 +72,7 @@ def texts_of(document: bytes) -> list[str]:
 
 
 def placed(document: bytes, wanted: str) -> tuple[float, float]:
-    """Return where the text `wanted` begins on the first page of a PDF, in millimetres from the left and from the
+    """Return where the text `needle` begins on the first page of a PDF, in millimetres from the left and from the
     top."""
     page, found = PdfReader(io.BytesIO(document)).pages[0], []
 

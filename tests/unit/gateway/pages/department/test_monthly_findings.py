@@ -1,4 +1,5 @@
-"""The page that says what to mend: the findings that hit most people, each with its number and its evidence."""
+"""The page of monthly findings (what to improve): those that affect most people, each with its count and its
+evidence."""
 
 import re
 from typing import Any

@@ -1,4 +1,4 @@
-"""The figures at the gateway: they take one call, and the tables say everything that the bars show."""
+"""Case statistics at the gateway: they take one RPC, and the tables contain everything that the bars show."""
 
 import io
 from typing import Any
@@ -90,7 +90,7 @@ def test_the_page_names_who_fares_worse() -> None:
     assert "<strong>39\u00a0%</strong>" in page
     assert "at most 10\u00a0%" in page
     assert "<strong>6</strong>" in page
-    # the API has no such figures, because programs could ask for them day after day
+    # the API has no such statistics, because clients could request them day after day
     assert (
         "fairness"
         not in make_door(FakeRpc({"cases.get_case_statistics": WORSE}))

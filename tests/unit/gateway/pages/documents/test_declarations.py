@@ -1,5 +1,4 @@
-"""Pages of declarations: what applicants are told before they declare, what is sent with the filing, and what staff
-do."""
+"""Pages of declarations: what applicants read before they declare, what is sent with the filing, and what staff do."""
 
 from __future__ import annotations
 
@@ -111,7 +110,7 @@ def test_the_applicant_declares_on_the_page_of_their_case() -> None:
         refused = door.post("/cases/OH-1/declarations", headers=ENGLISH)
         assert refused.status_code == 422, "a redirect would leave the fault in the browser's history"
         assert say(f"rule.declaration.{rule}") in refused.text.partition("govuk-error-summary")[2]
-    # the browser opens this address if somebody then chooses another language
+    # the browser opens this URL if somebody then chooses another language
     assert door.get("/cases/OH-1/declarations").headers["location"] == "/cases/OH-1#declared"
 
 

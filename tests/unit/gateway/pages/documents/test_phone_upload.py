@@ -18,7 +18,7 @@ PERMIT = ITEM | {"documents": [{"code": "photo", "name": ITEM["name"], "required
 
 def phone(**answers: Any) -> tuple[FakeRpc, Door, str]:
     """Return the RPC object, the client of a phone that has no cookie of ours, and the ticket that this phone has
-    scanned. `answers` are more answers of the services."""
+    scanned. `answers` are more RPC results of the services."""
     known = {
         "identity.get_web_session": session_of("kiosk"),
         "cases.get_draft": {"item": PERMIT, "documents": PAPERS},

@@ -1,4 +1,4 @@
-"""Documents as pictures. Everybody who may save a file may also look at it, and no browser keeps it."""
+"""Document previews. Everybody who may download a file may also preview it, and no browser caches it."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def test_no_browser_keeps_a_document_and_each_look_is_logged(address: str, conte
     assert (shown.status_code, shown.headers["content-type"]) == (200, "image/jpeg")
     assert shown.headers["cache-control"] == "no-store"
     assert "sandbox" in shown.headers["content-security-policy"]
-    # a browser may still have a copy of a former release
+    # a browser may still have a copy of a previous release
     again = door.get(address, headers={"If-None-Match": '"5ea1", "5ea1-1-1400", "5ea1-320"'})
     assert (again.status_code, again.content) == (200, shown.content)
     assert rpc.of("cases.get_attachment") == [(ID,), (ID,)]

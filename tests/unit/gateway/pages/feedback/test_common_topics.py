@@ -1,4 +1,4 @@
-"""The page with the texts behind what many people say."""
+"""The page with the ratings and messages behind a common topic."""
 
 import pytest
 

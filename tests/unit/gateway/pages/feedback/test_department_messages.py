@@ -178,7 +178,7 @@ def test_the_worklist_leads_to_each_message() -> None:
     listed = {"items": [MESSAGE | {"due_state": "overdue"}], "next": "c", "closed": dict.fromkeys(domain.OUTCOMES, 7)}
     rpc, door = signed_in({"rating.list_message_work": listed}, **OF_PARKS)
     page = door.get("/work/messages?shown=mine").text
-    # the list does not show the text, because the writer is told when somebody reads it
+    # the list does not show the text, because the writer is notified when somebody reads it
     assert "Where?" not in page
     assert rpc.of("rating.list_message_work") == [("mine", None, 20, "张三")]
     assert 'href="/work/messages/k7mq-4xhd-w2pn"' in page

@@ -1,4 +1,5 @@
-"""Public figures at the gateway: a page without scripts, rows for spreadsheets, and a report. Each needs two calls."""
+"""Public rating statistics at the gateway: a page without scripts, CSV and XLSX exports, and a PDF report. Each needs
+two RPCs."""
 
 import csv
 import io

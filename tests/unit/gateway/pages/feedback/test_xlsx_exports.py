@@ -46,7 +46,7 @@ def downloaded(address: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
     (link,) = re.findall(r'href="([^"]*\.xlsx[^"]*)"', door.get(address).text)
     answer = door.get(html.unescape(link))
     assert answer.headers["cache-control"] == "no-store"
-    # the service gets the same question, so it checks and logs as for the page
+    # the service gets the same request, so it checks and logs as for the page
     of_page, of_file = ([each for each in asked if not isinstance(each, int)] for asked in rpc.of(call))
     assert of_file == of_page
     headings, *rows = rows_of(answer.content)

@@ -1,4 +1,4 @@
-"""Pages and API of drafts: what they send to `cases`, and how they show the answers."""
+"""Pages and API of drafts: what they send to `cases`, and how they show the results."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""The same thing is asked for twice: applicants read what they have already, and staff read which other case has the
-same number. Nobody is kept from going on."""
+"""Duplicate applications: applicants read what they have already, and staff read which other case has the same number.
+Nobody is kept from going on."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The page with the button that files an application says before it what the application costs."""
+"""The fees of an application are shown before the button that files it."""
 
 from __future__ import annotations
 

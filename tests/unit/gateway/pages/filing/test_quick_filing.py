@@ -32,8 +32,8 @@ say = CATALOGUES["en"]
 
 
 def birth(account: dict[str, Any] = ACCOUNT, statuses: tuple[str, ...] = ("used",), **draft: Any) -> dict[str, Any]:
-    """Return the answers of the services for a person who applies for something after a birth. Each time the page asks
-    the register, the next one of the `statuses` is the answer."""
+    """Return the RPC results for a person who applies for something after a birth. Each time the page polls the
+    register, it gets the next of the `statuses`."""
     kept, left = KeptDraft(BIRTH, KNOWN, **draft), iter(statuses)
 
     def asked(*_: Any) -> dict[str, Any]:

@@ -1,5 +1,5 @@
-"""The way to file an application: the first questions come at once, then one step after another, and the last page
-files it. A long form has a list of what there is to do."""
+"""The multi-step form for filing an application: the first questions come at once, then one step after another, and the
+last page files it. A long form has a list of what there is to do."""
 
 from __future__ import annotations
 
@@ -284,7 +284,7 @@ def test_whoever_comes_back_to_the_first_page_begins_another_draft() -> None:
 
 
 def test_a_form_that_was_open_since_before_this_way_is_saved_whole() -> None:
-    """The old form posts to two addresses that have another meaning now."""
+    """The old form posts to two URLs that have another meaning now."""
     for address in ("/items/residence-permit/apply", TASKS):
         draft = KeptDraft()
         _, door = signed_in(draft.answers)

@@ -1,4 +1,5 @@
-"""Some questions depend on other answers. They appear when those answers are given, with scripts and without."""
+"""Conditional fields: some questions depend on other answers. They appear when those answers are given, with scripts
+and without."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""A page asks about answers that cannot be true, and whoever presses the button again goes on. Officers read what is
-odd."""
+"""Plausibility warnings: a page queries answers that cannot be true, and submitting again confirms them. Officers see
+the warnings."""
 
 from __future__ import annotations
 

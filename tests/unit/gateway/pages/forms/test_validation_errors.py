@@ -1,4 +1,4 @@
-"""If an answer has the wrong form, the message at its field shows what a right answer looks like."""
+"""If an answer has the wrong format, the validation error at its field shows an example."""
 
 from __future__ import annotations
 

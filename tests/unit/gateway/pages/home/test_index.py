@@ -1,4 +1,4 @@
-"""The first page and "my applications": what waits for the person comes first and is one click away. Services are easy
+"""The home page and "my applications": what waits for the person comes first and is one click away. Services are easy
 to find."""
 
 from __future__ import annotations
@@ -164,7 +164,7 @@ def test_a_guess_says_so_and_offers_a_question_with_these_words() -> None:
     assert page.index(say("search.uncertain")) < page.index(ask) < page.index("/items/residence-permit")
     assert ">dog &amp; cat</textarea>" in door.get("/messages/new", params={"text": "dog & cat"}).text
     for sure in ({"uncertain": False}, {}):
-        # during an upgrade, an older `cases` does not say it
+        # during an upgrade, an older `cases` does not send the field
         _, door = signed_in({"cases.list_items": found | sure})
         assert say("search.uncertain") not in door.get("/?q=permit&lang=en").text
 
@@ -240,7 +240,7 @@ def test_a_picture_that_cannot_be_shown_is_refused_at_the_start(tmp_path: Path, 
 
 
 def test_the_first_page_is_light() -> None:
-    """The test loads the longest version of the first page, with everything that a browser loads at its first visit.
+    """The test loads the longest version of the home page, with everything that a browser loads at its first visit.
     Pages themselves are not compressed."""
     many = [
         {"code": f"theme-{n}", "total": 99, "items": [SERVICE | {"code": f"item-{n}-{i}"} for i in range(5)]}

@@ -1,4 +1,4 @@
-"""The picture of a procedure is complete, can be read on a phone, and says the same as the text."""
+"""The diagram of a procedure is complete, can be read on a phone, and says the same as the text."""
 
 from __future__ import annotations
 

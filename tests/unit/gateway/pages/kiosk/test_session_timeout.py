@@ -1,4 +1,5 @@
-"""If somebody walks away from a kiosk, the next person sees nothing of them, whatever page was open."""
+"""Kiosk session timeout: if somebody walks away from a kiosk, the next person sees nothing of them, whatever page was
+open."""
 
 from __future__ import annotations
 
@@ -27,8 +28,8 @@ ROUTES = [
 
 
 def failing(error: Any) -> Door:
-    """Return a client for a kiosk at which somebody is signed in. `error` is the services' answer to every question
-    that is not about the person or the item."""
+    """Return a client for a kiosk at which somebody is signed in. `error` is the result of every RPC that is not about
+    the person or the item."""
     _, door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk")})
     rpc = door.app.state.rpc
     rpc.answers = _Failing(rpc.answers, error)
@@ -46,8 +47,7 @@ class _Failing(dict[str, Any]):
 
 
 def require_end(page: Any) -> None:
-    """Check that a page of the kiosk ends by itself after some time, and that it has a button with which people can end
-    it."""
+    """Check that a page of the kiosk times out, and that it has a button with which people can end it."""
     seconds, _, address = page.headers["refresh"].partition("; url=")
     assert int(seconds) > 0
     assert address.partition("?")[0] in ("/kiosk/idle", "/kiosk/timeout")
@@ -62,7 +62,7 @@ def test_every_address_of_a_kiosk_ends_whatever_fails(error: Exception) -> None:
     for method, address in ROUTES:
         door.cookies.set("onehall_kiosk", "s-1")
         page = door.request(method, address, headers=PAGE)
-        # after an answer without content, the browser stays on the page before
+        # after a response without content, the browser stays on the page before
         if not page.is_redirect and page.status_code != NO_CONTENT:
             require_end(page)
             pages += 1

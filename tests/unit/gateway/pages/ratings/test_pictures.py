@@ -1,4 +1,4 @@
-"""Pictures in the forms of ratings and messages: they are saved without their hidden data, sent with the text, and
+"""Pictures in the forms of ratings and messages: they are saved without their EXIF metadata, sent with the text, and
 shown."""
 
 import io
@@ -20,7 +20,7 @@ ENGLISH = {"Accept-Language": "en", "Accept": "text/html"}
 
 
 class Nothing:
-    """Takes the place of the virus scanner, and never finds a virus."""
+    """A fake virus scanner that never finds a virus."""
 
     async def scan(self, chunks):
         async for _ in chunks:

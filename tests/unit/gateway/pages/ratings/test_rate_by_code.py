@@ -1,4 +1,4 @@
-"""Rating without signing in: with the code of a case, on a phone at the counter, and at a place without cases."""
+"""Rating without signing in: with the code of a case, on a phone at the counter, and at a venue without cases."""
 
 import re
 
@@ -43,7 +43,7 @@ def test_the_code_opens_the_form_with_the_face_chosen(rpc):
     page = make_door(rpc).post("/rate", data=DOOR, headers=ENGLISH)
     assert re.findall(r'id="score-(\d)" value="\d" checked', page.text) == ["2"]
     assert rpc.of("rating.rate_encounter") == []
-    # the services are not told who the caller is, only the code
+    # the services get only the code, not the caller's identity
     assert {actor for _, _, actor in rpc.calls} == {None}
 
 

@@ -197,7 +197,7 @@ def test_who_gets_no_document_has_taken_none(monkeypatch):
 
 
 def test_a_certificate_whose_photo_is_damaged_says_what_to_do() -> None:
-    """Former releases accepted such photos."""
+    """Previous releases accepted such photos."""
     part, damaged = part_name(0), damaged_photo()
     file = {"id": str(uuid.uuid4()), "parts": [[part, len(damaged)]]}
     answers = {"cases.download_result": PRINTED | {"photo": file}, "cases.get_result": RESULT, "cases.save_checked": {}}

@@ -1,4 +1,4 @@
-"""The pages of a person's certificates, and what people are told before they begin a form."""
+"""The pages of a person's certificates, and what people read before they begin a form."""
 
 from __future__ import annotations
 

@@ -121,7 +121,7 @@ def place_on(document: bytes) -> Place:
 
 
 def assert_seal_is_over_issuer_and_date(printed: dict[str, Any], end_of_text: str) -> int:
-    """Check the place of the seal on the document of this result, and return the number of its page."""
+    """Check the position of the seal on the document of this result, and return the number of its page."""
     document = made(printed)
     place, pages = place_on(document), pypdfium2.PdfDocument(document)
     assert place.page == len(pages)
@@ -181,7 +181,7 @@ NOT_YET = ActionNotAllowed("download_result", UNSEALED)
 
 @pytest.fixture
 def unsealed(monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """The answers of `cases` for a result whose seal is awaited. The gateway polls three times, without a pause."""
+    """The RPC results of `cases` for a result whose seal is awaited. The gateway polls three times, without a pause."""
 
     async def sheets(document: bytes) -> list[bytes]:
         return [document]
